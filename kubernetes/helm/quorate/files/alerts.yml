@@ -106,6 +106,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} reports that replicas differ; its status names the node"
+      - alert: ReplicasNotCompared
+        expr: time() - quorate_last_agreement_timestamp_seconds > 86400 and quorate_uptime_seconds > 86400 and on(instance) quorate_follower_connected
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not found all replicas equal for a day; see comparison_reason in its status"
       - alert: LogDiskSlow
         expr: max without (kind) (quorate_problem{kind="disk_slow"}) == 1
         for: 30s

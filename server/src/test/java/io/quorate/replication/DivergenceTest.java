@@ -50,6 +50,8 @@ final class DivergenceTest {
         .isInstanceOfSatisfying(
             ClusterChangeResult.Refused.class,
             refused -> assertThat(refused.reason()).contains("differs"));
+    assertThat(join(second.published().node().promote(false, TIMEOUT_NANOS)))
+        .isInstanceOf(ClusterChangeResult.Refused.class);
 
     put(first, KEY, "1000");
     assertThat(compare().converged()).isTrue();

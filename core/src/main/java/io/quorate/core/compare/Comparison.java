@@ -28,6 +28,9 @@ public final class Comparison {
     /** Sends the request, and then calls {@link Comparison#onReply} or {@link Comparison#skip}. */
     void request(int follower, RangeRequest request);
 
+    /** A range other than the last has a difference. These findings clear no node yet. */
+    default void foundDifference(Findings soFar) {}
+
     void completed(Findings findings);
   }
 
@@ -77,6 +80,14 @@ public final class Comparison {
     this.rangeBytes = rangeBytes;
     this.port = port;
     this.findings = new Findings(followers, voterMask);
+  }
+
+  /**
+   * Denies a node that is known to differ its vote on keys. Together with a node that it has
+   * refilled, it could outvote the last right copy.
+   */
+  public void distrust(int node) {
+    findings.nodes().get(node).trusted = false;
   }
 
   public void start() {
@@ -174,8 +185,12 @@ public final class Comparison {
     }
     findings.addRange(current.own().digest(), replies, found);
     if (range.below().equals(Range.END)) {
+      findings.markComplete();
       port.completed(findings);
     } else {
+      if (!found.isEmpty()) {
+        port.foundDifference(findings);
+      }
       read(range.below(), Range.END);
     }
   }

@@ -22,6 +22,8 @@ public final class Findings {
   /** Whether a key differs on which no majority agrees. */
   private boolean undecided;
 
+  private boolean complete;
+
   Findings(int followers, long voterMask) {
     nodes.add(new NodeFindings(true));
     for (int follower = 0; follower < followers; follower++) {
@@ -48,13 +50,20 @@ public final class Findings {
     if (!found.unlikeMajority.isEmpty()) {
       // If most nodes were taken out of service, a few wrong keys would become an outage.
       boolean othersSuffice = isMajority(other -> nodes.get(other).unlikeMajority.isEmpty());
-      return othersSuffice ? Standing.DIVERGED : Standing.CLEARED;
+      if (othersSuffice) {
+        return Standing.DIVERGED;
+      }
+      return complete ? Standing.CLEARED : Standing.UNCHANGED;
     }
     boolean proven =
         found.skipped == null
             && !undecided
             && isMajority(other -> nodes.get(other).skipped == null);
-    return proven ? Standing.CLEARED : Standing.UNCHANGED;
+    return complete && proven ? Standing.CLEARED : Standing.UNCHANGED;
+  }
+
+  void markComplete() {
+    complete = true;
   }
 
   void addRange(Digest ofLeader, Map<Integer, RangeReply> replies, List<Difference> found) {
@@ -79,7 +88,11 @@ public final class Findings {
   private void countVotes(Difference difference) {
     for (int holder : difference.held().keySet()) {
       List<Integer> others = nodesUnlike(holder, difference);
-      if (isMajority(node -> difference.held().containsKey(node) && !others.contains(node))) {
+      if (isMajority(
+          node ->
+              nodes.get(node).trusted
+                  && difference.held().containsKey(node)
+                  && !others.contains(node))) {
         for (int node : others) {
           nodes.get(node).unlikeMajority = nodes.get(node).unlikeMajority.with(difference.key());
         }

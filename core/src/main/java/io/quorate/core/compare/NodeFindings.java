@@ -9,6 +9,7 @@ public final class NodeFindings {
   final boolean voter;
   final Digest digest = new Digest();
   ProcessIdentity process = ProcessIdentity.NONE;
+  boolean trusted = true;
   long appliedVersion;
   @Nullable String skipped;
   DifferingKeys unlikeLeader = DifferingKeys.NONE;

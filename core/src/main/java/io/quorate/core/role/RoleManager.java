@@ -325,7 +325,7 @@ public final class RoleManager {
 
   public void promote(
       boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
-    String rejection = promotionRejection(force);
+    String rejection = promotionRejection(force, nowNanos);
     if (rejection != null) {
       callback.accept(PromotionOutcome.refused(rejection, 0, 0));
       return;
@@ -335,7 +335,7 @@ public final class RoleManager {
     startElection(Cause.PROMOTION_OR_TRANSFER, force, nowNanos);
   }
 
-  private @Nullable String promotionRejection(boolean force) {
+  private @Nullable String promotionRejection(boolean force, long nowNanos) {
     if (stopped) {
       return ServingState.Basic.STOPPING.describe();
     }
@@ -346,6 +346,10 @@ public final class RoleManager {
     }
     if (promotion.isPending() || isElectionFor(Cause.PROMOTION_OR_TRANSFER)) {
       return "a promotion of this node is under way";
+    }
+    // Without disks, a follower cannot tell whether its leader is alive.
+    if (state.isDiverged() && !force && !(settings.durable() && isLeaderSilent(nowNanos))) {
+      return "this node's data differs from that of the majority: promote another node";
     }
     Membership members = state.membership();
     if (members == null) {

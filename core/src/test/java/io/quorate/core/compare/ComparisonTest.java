@@ -39,6 +39,8 @@ final class ComparisonTest implements Comparison.Port {
   private final Queue<Consumer<Comparison>> steps = new ArrayDeque<>();
   private final List<Findings> results = new ArrayList<>();
   private final Set<Integer> unreachable = new HashSet<>();
+  private final Set<Integer> distrusted = new HashSet<>();
+  private final List<List<Standing>> earlyStandings = new ArrayList<>();
   private long voterMask = 0b11;
   private IntUnaryOperator processOf = node -> node;
   private Runnable betweenSteps = () -> {};
@@ -87,6 +89,21 @@ final class ComparisonTest implements Comparison.Port {
   void differenceWithoutAMajorityChangesNoStanding() {
     unreachable.add(2);
     assertUndecided();
+  }
+
+  @Test
+  void divergedNodeAndItsCopyDoNotOutvoteTheRightOne() {
+    distrusted.add(0);
+    Corruption.VALUE.applyTo(nodes.get(1).store(), KEY);
+    assertUndecided();
+  }
+
+  @Test
+  void differenceIsReportedBeforeTheEndAndClearsNobody() {
+    Corruption.VALUE.applyTo(nodes.get(1).store(), KEY);
+    assertOnlyDiverged(1);
+    assertThat(earlyStandings)
+        .containsExactly(List.of(Standing.UNCHANGED, Standing.DIVERGED, Standing.UNCHANGED));
   }
 
   @Test
@@ -178,6 +195,7 @@ final class ComparisonTest implements Comparison.Port {
   private Findings compare() {
     Comparison comparison =
         new Comparison(nodes.get(0), 2, voterMask, version(), RANGE_BYTES, this);
+    distrusted.forEach(comparison::distrust);
     comparison.start();
     while (!steps.isEmpty()) {
       betweenSteps.run();
@@ -215,5 +233,10 @@ final class ComparisonTest implements Comparison.Port {
   @Override
   public void completed(Findings findings) {
     results.add(findings);
+  }
+
+  @Override
+  public void foundDifference(Findings soFar) {
+    earlyStandings.add(standings(soFar));
   }
 }

@@ -51,6 +51,7 @@ final class AlertsIT {
       LogDiskNearlyFull: quorate_problem{instance="a",kind="disk_nearly_full"} 1
       LogDiskSlow: quorate_problem{instance="a",kind="disk_slow"} 1
       ReplicaDiffers: quorate_problem{instance="a",kind="replica_differs"} 1
+      ReplicasNotCompared: quorate_last_agreement_timestamp_seconds{instance="a"} -90000
       StoreNearlyFull: quorate_problem{instance="a",kind="store_nearly_full"} 1
       WritesBlocked: quorate_problem{instance="a",kind="store_full"} 1
       NodeNotReady: quorate_problem{instance="b",kind="lease_expired"} 1
@@ -66,6 +67,8 @@ final class AlertsIT {
       """
       quorate_serving{instance="a"} 1
       quorate_log_bytes{instance="a"} 1
+      quorate_uptime_seconds{instance="a"} 90000
+      quorate_last_agreement_timestamp_seconds{instance="a"} +1
       quorate_watchers{instance="a"} 799
       quorate_watchers_limit{instance="a"} 1000
       quorate_follower_connected{instance="a",follower="b"} 1

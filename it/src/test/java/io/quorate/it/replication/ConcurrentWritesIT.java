@@ -33,7 +33,9 @@ final class ConcurrentWritesIT {
 
   @Test
   void allNodesHoldTheNewestValuesAfterConcurrentWritesOvertakeEachOther() {
-    assertConsistentAfterConcurrentWrites(nodes.processes(PLAN));
+    Cluster cluster = nodes.processes(PLAN);
+    assertConsistentAfterConcurrentWrites(cluster);
+    assertReplicasAgreeWhileClientsWrite(cluster);
   }
 
   static void assertConsistentAfterConcurrentWrites(Cluster cluster) {
@@ -45,7 +47,6 @@ final class ConcurrentWritesIT {
         new RecordingWriter(cluster.leader().client(), Eventually.LIMIT, history);
     try (WriteLoad load = WriteLoad.start(writer, shape);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
-      assertReplicasAgreeDuring(load, cluster);
       load.awaitCompletion();
       readers.stop();
 
@@ -61,15 +62,21 @@ final class ConcurrentWritesIT {
     }
   }
 
-  /** Compares all followers again and again, until half of the writes are done. */
-  private static void assertReplicasAgreeDuring(WriteLoad load, Cluster cluster) {
-    JsonNode result;
-    do {
-      result = cluster.leader().client().convergence("20s");
-      assertThat(result.path("followers").findValuesAsText("equal"))
-          .as("%s", result)
-          .hasSameSizeAs(cluster.followers())
-          .containsOnly("true");
-    } while (result.path("version").asLong() < WRITES / 2 && load.failures().isEmpty());
+  /** The load has no end, and the comparisons go on until they cover a thousand of its writes. */
+  private static void assertReplicasAgreeWhileClientsWrite(Cluster cluster) {
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS / 2, 32, 0, 1, 3, 5).withDeletes(20);
+    RecordingWriter writer =
+        new RecordingWriter(cluster.leader().client(), Eventually.LIMIT, new History());
+    try (WriteLoad load = WriteLoad.start(writer, shape)) {
+      JsonNode result;
+      do {
+        result = cluster.leader().client().convergence("20s");
+        assertThat(result.path("followers").findValuesAsText("equal"))
+            .as("%s", result)
+            .hasSize(5)
+            .containsOnly("true");
+        assertThat(load.failures()).isEmpty();
+      } while (result.path("version").asLong() < WRITES + 1_000);
+    }
   }
 }

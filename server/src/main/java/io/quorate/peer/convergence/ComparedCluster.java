@@ -35,6 +35,12 @@ public record ComparedCluster(
     return node == Findings.LEADER ? leaderId : links.get(node - 1).nodeId();
   }
 
+  boolean isDiverged(int node) {
+    return node == Findings.LEADER
+        ? core.state().isDiverged()
+        : leader.targets().isDiverged(node - 1);
+  }
+
   boolean isConnected(int follower) {
     return leader.followers().isConnected(follower, System.nanoTime());
   }

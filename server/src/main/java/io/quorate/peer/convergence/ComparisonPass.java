@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Runs one {@link Comparison} over the links, and delivers its verdicts. Owned by the loop. */
 final class ComparisonPass implements Comparison.Port {
@@ -30,7 +31,10 @@ final class ComparisonPass implements Comparison.Port {
     BACKGROUND
   }
 
-  record Result(Findings findings, Convergence report) {}
+  /**
+   * @param needsIdle whether a follower can be compared only while nothing is written
+   */
+  record Result(Convergence report, boolean needsIdle) {}
 
   /** How long a connected follower may take over one request. */
   static final long FOLLOWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -44,6 +48,7 @@ final class ComparisonPass implements Comparison.Port {
   private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ComparedCluster cluster;
+  private final KnownDifferences known;
   private final long version;
   private final Pace pace;
   private final Comparison comparison;
@@ -52,14 +57,19 @@ final class ComparisonPass implements Comparison.Port {
   /** The followers of releases that cannot compare ranges. */
   private final Set<Integer> outdated = new HashSet<>();
 
+  /** The followers that have replied. A brief loss of one does not waste the pass. */
+  private final Set<Integer> participants = new HashSet<>();
+
   private long pauseNanos;
 
   /**
    * @param version followers that have not acknowledged all through it are not compared
    * @param heapBytes for the fingerprints of all nodes together
    */
-  ComparisonPass(ComparedCluster cluster, long version, Pace pace, long heapBytes) {
+  ComparisonPass(
+      ComparedCluster cluster, KnownDifferences known, long version, Pace pace, long heapBytes) {
     this.cluster = cluster;
+    this.known = known;
     this.version = version;
     this.pace = pace;
     int followers = cluster.links().size();
@@ -80,6 +90,9 @@ final class ComparisonPass implements Comparison.Port {
 
   /** Cancelling the result ends the pass. The end of the leadership cancels it, too. */
   CompletableFuture<Result> start() {
+    IntStream.rangeClosed(0, cluster.links().size())
+        .filter(cluster::isDiverged)
+        .forEach(comparison::distrust);
     comparison.start();
     return result;
   }
@@ -111,7 +124,11 @@ final class ComparisonPass implements Comparison.Port {
   private void attempt(int follower, RangeRequest request, long deadlineNanos) {
     String reason = cluster.whyNotComparable(follower, version);
     if (reason != null) {
-      comparison.skip(follower, reason);
+      if (participants.contains(follower) && System.nanoTime() - deadlineNanos < 0) {
+        after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
+      } else {
+        comparison.skip(follower, reason);
+      }
       return;
     }
     then(
@@ -119,12 +136,17 @@ final class ComparisonPass implements Comparison.Port {
             .thenApply(
                 body ->
                     ComparisonFormat.readReply(Unpooled.wrappedBuffer(body), request.version())),
-        reply -> comparison.onReply(follower, reply),
+        reply -> {
+          participants.add(follower);
+          comparison.onReply(follower, reply);
+        },
         failure -> {
           if (failure.getCause() instanceof UnknownRequestException) {
             outdated.add(follower);
             comparison.skip(
-                follower, "is of an earlier release, and is not compared while writes go on");
+                follower,
+                "is of an earlier release, and is not compared "
+                    + (pace == Pace.BACKGROUND ? "in the background" : "while writes go on"));
           } else if (System.nanoTime() - deadlineNanos < 0) {
             after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
           } else {
@@ -133,33 +155,49 @@ final class ComparisonPass implements Comparison.Port {
         });
   }
 
+  /**
+   * The rest of a background pass can take minutes, so the first difference takes effect at once.
+   * Further ones wait for the end, which shows whether enough sound nodes are left.
+   */
+  @Override
+  public void foundDifference(Findings soFar) {
+    if (pace == Pace.BACKGROUND && !known.any()) {
+      publish(soFar);
+    }
+  }
+
   @Override
   public void completed(Findings findings) {
     Map<Integer, BucketSums> wholeStores = new HashMap<>();
-    List<CompletableFuture<?>> pending = new ArrayList<>();
-    for (int follower = 0; follower < cluster.links().size(); follower++) {
-      ProcessIdentity process = findings.nodes().get(follower + 1).process();
-      if (!process.equals(ProcessIdentity.NONE) && cluster.isConnected(follower)) {
-        pending.add(
-            send(
-                follower,
-                ComparisonFormat.VERDICT,
-                ComparisonFormat.write(verdict(findings, follower + 1, process))));
-      } else if (outdated.contains(follower) && pace == Pace.FULL_SPEED && isIdle()) {
-        pending.add(requestWholeStore(follower, wholeStores));
+    List<CompletableFuture<?>> pending = publish(findings);
+    if (pace == Pace.FULL_SPEED && isIdle()) {
+      outdated.forEach(follower -> pending.add(requestWholeStore(follower, wholeStores)));
+    }
+    // A lost verdict is no failure: the leader compares again while a difference is known. The
+    // findings also stand if this leader hands over meanwhile.
+    CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
+        .handleAsync(
+            (delivered, lost) -> ConvergenceReports.of(cluster, version, findings, wholeStores),
+            cluster.loop())
+        .thenApply(report -> result.complete(new Result(report, !outdated.isEmpty())))
+        .exceptionally(result::completeExceptionally);
+  }
+
+  /** Applies the verdicts on this node, and returns their deliveries to the followers. */
+  private List<CompletableFuture<?>> publish(Findings findings) {
+    known.update(findings);
+    cluster
+        .local()
+        .accept(verdict(findings, Findings.LEADER, cluster.core().process()), System.nanoTime());
+    List<CompletableFuture<?>> deliveries = new ArrayList<>();
+    for (int follower : participants) {
+      if (cluster.isConnected(follower)) {
+        Verdict verdict =
+            verdict(findings, follower + 1, findings.nodes().get(follower + 1).process());
+        deliveries.add(send(follower, ComparisonFormat.VERDICT, ComparisonFormat.write(verdict)));
       }
     }
-    // A lost verdict is no failure: the leader compares again while a difference is known.
-    Consumer<Object> finish =
-        ignored -> {
-          cluster
-              .local()
-              .accept(
-                  verdict(findings, Findings.LEADER, cluster.core().process()), System.nanoTime());
-          result.complete(
-              new Result(findings, ConvergenceReports.of(cluster, version, findings, wholeStores)));
-        };
-    then(CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new)), finish, finish);
+    return deliveries;
   }
 
   private Verdict verdict(Findings findings, int node, ProcessIdentity process) {

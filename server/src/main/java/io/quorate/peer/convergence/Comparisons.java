@@ -1,13 +1,15 @@
 package io.quorate.peer.convergence;
 
+import io.quorate.core.view.FollowerView;
 import io.quorate.peer.convergence.ComparisonPass.Pace;
 import io.quorate.peer.convergence.ComparisonPass.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +24,10 @@ public final class Comparisons {
   private static final Logger LOG = LoggerFactory.getLogger(Comparisons.class);
 
   private static final long POLL_MILLIS = 10;
+  private static final int MAX_WAITING = 256;
+
+  /** A cluster counts as idle after this long without a write. */
+  private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** The pause between passes while a difference is known, so that a repair is noticed. */
   private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -35,7 +41,7 @@ public final class Comparisons {
     }
   }
 
-  private record Running(Pace pace, CompletableFuture<Result> result) {}
+  private record Running(Pace pace, List<Request> clients, CompletableFuture<Result> result) {}
 
   private final ComparedCluster cluster;
   private final long heapBytes;
@@ -43,6 +49,10 @@ public final class Comparisons {
   private final List<Request> waiting = new ArrayList<>();
   private @Nullable Running running;
   private boolean pollScheduled;
+
+  /** The voters that have been reachable since the latest pass began: bit f is follower f. */
+  private long coveredMask;
+
   private long endedNanos = System.nanoTime();
   private @Nullable String lastReason;
 
@@ -77,6 +87,16 @@ public final class Comparisons {
 
   /** Requests a background pass if one is due. */
   public void tick(long nowNanos) {
+    long reachable = cluster.leader().followers().reachableMask();
+    coveredMask &= reachable;
+    if (coveredMask != reachable) {
+      cluster.local().hastenComparison(nowNanos);
+    }
+    if (running != null
+        && running.pace() == Pace.FULL_SPEED
+        && running.clients().stream().allMatch(client -> client.response().isDone())) {
+      running.result().cancel(false);
+    }
     boolean due =
         (cluster.local().isComparisonDue(nowNanos) && !cluster.links().isEmpty())
             || (nowNanos - endedNanos >= RECHECK_NANOS && differences.any());
@@ -92,6 +112,11 @@ public final class Comparisons {
   }
 
   private void enqueue(Pace pace, long deadlineNanos, CompletableFuture<Convergence> response) {
+    if (pace == Pace.FULL_SPEED && waiting.size() >= MAX_WAITING) {
+      response.completeExceptionally(
+          new RejectedExecutionException("too many comparisons are waiting"));
+      return;
+    }
     waiting.add(new Request(pace, cluster.leader().lastVersion(), deadlineNanos, response));
     schedulePoll();
   }
@@ -110,9 +135,11 @@ public final class Comparisons {
     }
     waiting.removeIf(request -> request.response().isDone());
     if (running == null || running.pace() == Pace.BACKGROUND) {
-      List<Request> ready = waiting.stream().filter(this::isReady).toList();
+      List<FollowerView> followers = cluster.leader().followers().views(System.nanoTime());
+      List<Request> ready =
+          waiting.stream().filter(request -> isReady(request, followers)).toList();
       if (!ready.isEmpty()) {
-        waiting.removeAll(ready);
+        waiting.removeAll(Set.copyOf(ready));
         start(ready);
       }
     }
@@ -120,11 +147,14 @@ public final class Comparisons {
   }
 
   /** Only a client waits for an unreachable follower. */
-  private boolean isReady(Request request) {
+  private static boolean isReady(Request request, List<FollowerView> followers) {
     return request.isExpired()
-        || IntStream.range(0, cluster.links().size())
-            .filter(follower -> request.pace() == Pace.FULL_SPEED || cluster.isConnected(follower))
-            .allMatch(follower -> cluster.whyNotComparable(follower, request.version()) == null);
+        || followers.stream()
+            .allMatch(
+                follower ->
+                    follower.connected()
+                        ? follower.acknowledgedVersion() >= request.version()
+                        : request.pace() == Pace.BACKGROUND);
   }
 
   private void start(List<Request> requests) {
@@ -135,8 +165,10 @@ public final class Comparisons {
         requests.stream().filter(request -> request.pace() == Pace.FULL_SPEED).toList();
     Pace pace = clients.isEmpty() ? Pace.BACKGROUND : Pace.FULL_SPEED;
     long version = requests.stream().mapToLong(Request::version).max().orElseThrow();
-    CompletableFuture<Result> pass = new ComparisonPass(cluster, version, pace, heapBytes).start();
-    running = new Running(pace, pass);
+    CompletableFuture<Result> pass =
+        new ComparisonPass(cluster, differences, version, pace, heapBytes).start();
+    running = new Running(pace, clients, pass);
+    coveredMask = cluster.leader().followers().reachableMask();
     pass.whenComplete(
         (result, failure) -> {
           running = null;
@@ -154,11 +186,12 @@ public final class Comparisons {
   }
 
   private void onCompleted(Result result, List<Request> clients) {
-    differences.update(result.findings());
     lastReason = result.report().reason();
     for (Request client : clients) {
       if (result.report().converged() != null || client.isExpired()) {
         client.response().complete(result.report());
+      } else if (result.needsIdle()) {
+        retryOnceIdle(client, result.report());
       } else {
         retry(client);
       }
@@ -167,5 +200,21 @@ public final class Comparisons {
 
   private void retry(Request client) {
     enqueue(client.pace(), client.deadlineNanos(), client.response());
+  }
+
+  /** Under writes, another pass would only end with the same report. */
+  private void retryOnceIdle(Request client, Convergence report) {
+    long version = cluster.leader().lastVersion();
+    Runnable check =
+        () -> {
+          if (client.isExpired() || client.response().isDone()) {
+            client.response().complete(report);
+          } else if (cluster.leader().lastVersion() == version || !cluster.isLeading()) {
+            retry(client);
+          } else {
+            retryOnceIdle(client, report);
+          }
+        };
+    cluster.loop().schedule(check, IDLE_NANOS, TimeUnit.NANOSECONDS);
   }
 }

@@ -51,7 +51,9 @@ public final class KnownDifferences {
     if (!found.unlikeMajority().isEmpty()) {
       return Divergence.fromMajority(cluster.idOf(node), found.unlikeMajority());
     }
-    if (found.unlikeLeader().isEmpty() || findings.standingOf(node) == Standing.CLEARED) {
+    if (found.unlikeLeader().isEmpty()
+        || findings.standingOf(node) == Standing.CLEARED
+        || found.unlikeLeader().equals(findings.nodes().get(Findings.LEADER).unlikeMajority())) {
       return null;
     }
     if (cluster.leader().targets().isDiverged(node - 1)) {

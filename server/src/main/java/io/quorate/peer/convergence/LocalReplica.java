@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalReplica {
 
-  /** A restarted node may have loaded wrong data, so its first comparison comes early. */
+  /** A node that returns may have loaded wrong data, so the next comparison comes early. */
   private static final long FIRST_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final EventLoop loop;
@@ -52,6 +52,10 @@ public final class LocalReplica {
 
   boolean isComparisonDue(long nowNanos) {
     return intervalNanos > 0 && nowNanos - dueNanos >= 0;
+  }
+
+  void hastenComparison(long nowNanos) {
+    dueNanos = nowNanos + Math.min(dueNanos - nowNanos, FIRST_WAIT_NANOS);
   }
 
   void postponeComparison(long nowNanos) {

@@ -20,7 +20,8 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     FOLLOWER_UNAVAILABLE(true, "start or repair that node, or remove it if it is gone for good"),
     NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
     REPLICA_DIFFERS(
-        false, "rebuild the wrong node from an empty DATA_DIR, or write those keys again"),
+        false,
+        "read those keys on each node, then rebuild the wrong one, keeping a copy of its DATA_DIR"),
     REMOVED(false, "stop this node, or add it again"),
     DISK_NEARLY_FULL(false, "free space on it, or enlarge it"),
     DISK_FULL(false, "free space on it"),
