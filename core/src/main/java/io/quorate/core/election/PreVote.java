@@ -175,6 +175,14 @@ final class PreVote {
       reason = delay;
       return Verdict.PENDING;
     }
+    if (winnable
+        && !electorate.isNewCluster()
+        && !settings.force()
+        && localVoter.mayHaveForgottenVote(nowNanos)) {
+      // A rival could win with that vote, and would miss the writes that this node confirms.
+      reason = "this node is empty, and waits until any vote from before its start has expired";
+      return Verdict.PENDING;
+    }
     if (electorate.isNewCluster() || winnable || (settings.force() && waitIsOver)) {
       return isOwnTurn(nowNanos) ? Verdict.WON : Verdict.PENDING;
     }

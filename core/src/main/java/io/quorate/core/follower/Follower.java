@@ -46,6 +46,7 @@ public final class Follower {
   private final int initialMinimum;
   private final long readLeaseNanos;
   private final ReadLeasePromise readLease;
+  private final long startNanos;
   private final ArrivalOrder arrivals = new ArrivalOrder();
   private long confirmedVersion;
 
@@ -90,6 +91,7 @@ public final class Follower {
     this.state = state;
     this.initialMinimum = initialMinimum;
     this.readLeaseNanos = readLeaseNanos;
+    this.startNanos = startNanos;
     boolean wasLeader =
         state.epochState().ledBySelf() && state.epochState().leadership().equals(state.votedFor());
     this.readLease =
@@ -420,6 +422,12 @@ public final class Follower {
   /** How long a leader still holds a read lease from this node. */
   public long readLeaseLeftNanos(long nowNanos) {
     return readLease.leftNanos(nowNanos);
+  }
+
+  /** Whether a candidate may still count a vote that this node has lost together with its disk. */
+  public boolean mayHaveForgottenVote(long nowNanos) {
+    return state.isUninitialised()
+        && nowNanos - startNanos < ReadLeasePromise.withMargin(readLeaseNanos);
   }
 
   public void setLeaderAddress(LeaderAddress address) {

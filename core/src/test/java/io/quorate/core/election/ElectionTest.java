@@ -27,6 +27,7 @@ import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
 import java.util.List;
@@ -198,6 +199,19 @@ final class ElectionTest {
     replyToPreVote(election, 0, 0, 1);
     assertThat(election.isFounding()).isFalse();
     assertThat(election.reason()).contains("this node has lost its data");
+  }
+
+  @Test
+  void emptyCandidateWaitsUntilAVoteThatItMayHaveForgottenHasExpired() {
+    Election election = start(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, false);
+    election.tick(0);
+    replyToPreVote(election, 0, 0, 1);
+    replyToPreVote(election, 1, 0, 1);
+    election.tick(READ_LEASE_NANOS);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+
+    election.tick(ReadLeasePromise.withMargin(READ_LEASE_NANOS));
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
   }
 
   @Test
