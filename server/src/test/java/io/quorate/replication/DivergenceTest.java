@@ -10,11 +10,13 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
 import io.quorate.peer.convergence.Convergence;
+import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.NodeServices;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,6 +90,20 @@ final class DivergenceTest {
     for (LoopbackNode node : List.of(first, second, third)) {
       await().until(() -> node.published().notReadyReason().isEmpty());
     }
+  }
+
+  @Test
+  void followerThatIsBehindHasADigestButNoVerdict() {
+    Convergence before = compare();
+    third.ignore(Set.of(ReplicationFormat.APPEND, ReplicationFormat.SNAPSHOT)::contains);
+    put(first, "later", "v", 1);
+
+    var behind =
+        new Convergence.FollowerDigest(
+            "third", before.version(), before.keys(), before.digest(), null);
+    await()
+        .untilAsserted(
+            () -> assertThat(join(first.leader().convergence(0)).followers()).contains(behind));
   }
 
   private Convergence compare() {

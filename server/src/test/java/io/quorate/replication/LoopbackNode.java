@@ -42,6 +42,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +86,8 @@ final class LoopbackNode {
 
   private volatile @Nullable NodeDriver driver;
 
-  /** Whether other nodes' requests get lost. */
-  private volatile boolean ignoresRequests;
+  /** The paths whose requests get lost. */
+  private volatile Predicate<String> ignoredPaths = path -> false;
 
   /** Called on the node's loop with each newly published role. */
   private volatile Consumer<Replica> roleListener = next -> {};
@@ -210,7 +211,12 @@ final class LoopbackNode {
 
   /** From now on, reads other nodes' requests and does not respond, like a paused process. */
   void cutOff() {
-    ignoresRequests = true;
+    ignore(path -> true);
+  }
+
+  /** The same, but only for requests with these paths. */
+  void ignore(Predicate<String> paths) {
+    ignoredPaths = paths;
   }
 
   /** Whether the published role is a serving leader. */
@@ -234,10 +240,11 @@ final class LoopbackNode {
   private final class PeerHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-      if (ignoresRequests) {
+
+      String path = request.uri().substring("/v1/replication/".length());
+      if (ignoredPaths.test(path)) {
         return;
       }
-      String path = request.uri().substring("/v1/replication/".length());
       observer.onRequest(path, request.content().duplicate());
       driver()
           .services()

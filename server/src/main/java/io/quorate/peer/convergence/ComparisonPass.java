@@ -7,6 +7,7 @@ import io.quorate.core.compare.Findings;
 import io.quorate.core.compare.Range;
 import io.quorate.core.compare.RangeRequest;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.peer.convergence.ConvergenceReports.WholeStore;
 import io.quorate.peer.convergence.DigestFormat.BucketSums;
 import io.quorate.peer.link.UnknownRequestException;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ final class ComparisonPass implements Comparison.Port {
 
   /** How long a connected follower may take over one request. */
   static final long FOLLOWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** How long a report waits for a digest that cannot change its verdict. */
+  private static final long DIGEST_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int BACKGROUND_RANGE_BYTES = 256 << 10;
@@ -168,10 +172,13 @@ final class ComparisonPass implements Comparison.Port {
 
   @Override
   public void completed(Findings findings) {
-    Map<Integer, BucketSums> wholeStores = new HashMap<>();
+    Map<Integer, WholeStore> wholeStores = new HashMap<>();
     List<CompletableFuture<?>> pending = publish(findings);
-    if (pace == Pace.FULL_SPEED && isIdle()) {
-      outdated.forEach(follower -> pending.add(requestWholeStore(follower, wholeStores)));
+    for (int follower = 0; follower < cluster.links().size(); follower++) {
+      boolean skipped = findings.nodes().get(follower + 1).skipped() != null;
+      if (pace == Pace.FULL_SPEED && skipped && cluster.isConnected(follower)) {
+        pending.add(requestWholeStore(follower, wholeStores));
+      }
     }
     // A lost verdict is no failure: the leader compares again while a difference is known. The
     // findings also stand if this leader hands over meanwhile.
@@ -209,22 +216,26 @@ final class ComparisonPass implements Comparison.Port {
         findings.allAgree());
   }
 
-  /** An earlier release has only a digest of all its data, which any write invalidates. */
-  private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, BucketSums> into) {
-    return cluster
-        .links()
-        .get(follower)
-        .request(DigestFormat.DIGESTS, Unpooled.EMPTY_BUFFER)
+  /**
+   * Clients get the digest of a follower that was not compared, too. For an earlier release, that
+   * digest replaces the comparison, unless a write invalidates it.
+   */
+  private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, WholeStore> into) {
+    boolean decides = outdated.contains(follower) && isIdle();
+    CompletableFuture<byte[]> response =
+        cluster.links().get(follower).request(DigestFormat.DIGESTS, Unpooled.EMPTY_BUFFER);
+    return (decides ? response : response.orTimeout(DIGEST_TIMEOUT_NANOS, TimeUnit.NANOSECONDS))
         .thenApply(body -> DigestFormat.readSums(Unpooled.wrappedBuffer(body)))
         .thenAcceptAsync(
-            sums -> {
-              if (sums.leadership().equals(cluster.leader().leadership())
-                  && sums.appliedVersion() == version
-                  && sums.lastVersion() == version) {
-                into.put(follower + 1, sums);
-              }
-            },
+            sums ->
+                into.put(follower + 1, new WholeStore(sums, decides && isOfComparedState(sums))),
             cluster.loop());
+  }
+
+  private boolean isOfComparedState(BucketSums sums) {
+    return sums.leadership().equals(cluster.leader().leadership())
+        && sums.appliedVersion() == version
+        && sums.lastVersion() == version;
   }
 
   private boolean isIdle() {

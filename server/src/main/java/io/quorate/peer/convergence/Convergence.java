@@ -25,8 +25,8 @@ public record Convergence(
     @Nullable String reason) {
 
   /**
-   * One follower's result. {@code equal}, {@code keys} and the digest are null when the follower
-   * was not compared.
+   * One follower's result. {@code equal} is null when the follower was not compared, and {@code
+   * keys} and the digest when it did not respond.
    */
   public record FollowerDigest(
       String id,

@@ -16,28 +16,37 @@ import org.jspecify.annotations.Nullable;
 /** Words the findings of a comparison for clients. */
 final class ConvergenceReports {
 
+  /**
+   * The digest of all data of a follower.
+   *
+   * @param comparable whether it is of exactly the state that the leader has read
+   */
+  record WholeStore(BucketSums sums, boolean comparable) {
+    FollowerDigest report(String id, @Nullable Boolean equal) {
+      return new FollowerDigest(id, sums.appliedVersion(), sums.keys(), sums.digest(), equal);
+    }
+  }
+
   private ConvergenceReports() {}
 
   /**
-   * @param wholeStores by node, the digests of idle followers of earlier releases
+   * @param wholeStores by node, the digests of followers whose ranges were not all compared
    */
   static Convergence of(
       ComparedCluster cluster,
       long version,
       Findings findings,
-      Map<Integer, BucketSums> wholeStores) {
+      Map<Integer, WholeStore> wholeStores) {
     Digest own = findings.nodes().get(Findings.LEADER).digest();
     List<FollowerDigest> followers = new ArrayList<>();
     List<String> notCompared = new ArrayList<>();
     for (int node = 1; node < findings.nodes().size(); node++) {
       String id = cluster.idOf(node);
       NodeFindings found = findings.nodes().get(node);
-      BucketSums whole = wholeStores.get(node);
+      WholeStore whole = wholeStores.get(node);
       boolean equal = found.unlikeLeader().isEmpty();
-      if (whole != null) {
-        followers.add(
-            new FollowerDigest(
-                id, version, whole.keys(), whole.digest(), whole.digest().equals(own.hex())));
+      if (whole != null && whole.comparable()) {
+        followers.add(whole.report(id, whole.sums().digest().equals(own.hex())));
       } else if (found.skipped() == null) {
         followers.add(
             new FollowerDigest(
@@ -45,7 +54,11 @@ final class ConvergenceReports {
       } else {
         FollowerView view = cluster.leader().followers().views(System.nanoTime()).get(node - 1);
         Long applied = view.connected() ? (Long) view.acknowledgedVersion() : null;
-        followers.add(new FollowerDigest(id, applied, null, null, equal ? null : Boolean.FALSE));
+        Boolean equalSoFar = equal ? null : Boolean.FALSE;
+        followers.add(
+            whole == null
+                ? new FollowerDigest(id, applied, null, null, equalSoFar)
+                : whole.report(id, equalSoFar));
         notCompared.add(id + " " + found.skipped());
       }
     }
