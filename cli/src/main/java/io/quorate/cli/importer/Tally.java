@@ -17,15 +17,15 @@ public final class Tally {
   /** In lower case, the names are the fields of the JSON result. */
   enum Count {
     IMPORTED(""),
-    DELETED(""),
     EXISTING("already in the cluster"),
     EXPIRED("expired"),
     ORPHANED("whose lease does not exist"),
     REPEATED("repeated later in the input"),
     INVALID("with an invalid key"),
-    SKIPPED_DELETES("to delete, because of --if-absent"),
     DROPPED_LEASES(""),
-    DROPPED_FLAGS("");
+    DROPPED_FLAGS(""),
+    DELETED(""),
+    SKIPPED_DELETES("to delete, because of --if-absent");
 
     /** Empty unless such entries are skipped. */
     private final String skipReason;
