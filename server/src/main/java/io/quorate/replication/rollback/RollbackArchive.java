@@ -51,6 +51,11 @@ public final class RollbackArchive implements RollbackGuard.Archive {
   /** The rollback that waits for the running task; null if none does. */
   private @Nullable Rollback requested;
 
+  /** The latest rollback that this archive was to save, and since when. */
+  private @Nullable Rollback announced;
+
+  private long announcedNanos;
+
   /** Guarded by this object, which each task holds. */
   private boolean closed;
 
@@ -92,6 +97,13 @@ public final class RollbackArchive implements RollbackGuard.Archive {
   @Override
   public Fit save(Rollback rollback) {
     Attempt attempt = latest;
+    if (!rollback.equals(announced)) {
+      announced = rollback;
+      announcedNanos = nanoClock.getAsLong();
+      LOG.warn(
+          "saving this node's writes after revision {}, which the cluster lacks; do not empty DATA_DIR",
+          rollback.after());
+    }
     if (isDue(rollback)) {
       requested = rollback;
       tick();
@@ -135,9 +147,7 @@ public final class RollbackArchive implements RollbackGuard.Archive {
     CommitPoint committed = state.rollbackGuard().committed();
     boolean mayBeOutdated = !committed.equals(stored) || !names.isEmpty();
     if (rollback != null && isDue(rollback)) {
-      LOG.warn(
-          "saving this node's writes after revision {}, which the cluster lacks; do not empty DATA_DIR",
-          rollback.after());
+
       start(() -> attempt(rollback));
     } else if (mayBeOutdated && nanoClock.getAsLong() - nextRefreshNanos >= 0) {
       nextRefreshNanos = nanoClock.getAsLong() + REFRESH_NANOS;
@@ -202,6 +212,11 @@ public final class RollbackArchive implements RollbackGuard.Archive {
                   + "; do not empty DATA_DIR, but make it writable, with "
                   + (MAX_FILE_BYTES >> 20)
                   + " MiB free"));
+    } else if (announced != null
+        && (attempt == null || !attempt.rollback().equals(announced))
+        && nanoClock.getAsLong() - announcedNanos >= RETRY_NANOS) {
+      problems.add(
+          problem("is still saving them in a file; do not empty DATA_DIR, but check its disk"));
     }
     List<String> saved = names;
     if (!saved.isEmpty()) {

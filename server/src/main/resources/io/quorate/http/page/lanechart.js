@@ -28,7 +28,6 @@ const SHOWN_AS_ROLES = [
   'election_started',
   'election_failed',
   'follower_down',
-  'follower_reverted',
   'paused',
 ];
 

@@ -86,6 +86,22 @@ final class RollbackArchiveTest {
   }
 
   @Test
+  void saveThatWaitsForAHungDiskIsAProblem() throws IOException {
+    RollbackArchive archive = open();
+    state.rollbackGuard().onCommitted(LEADERSHIP, 3);
+    archive.tick();
+    assertThat(archive.save(ROLLBACK)).isEqualTo(Fit.BUSY);
+    assertThat(archive.problems()).isEmpty();
+
+    nowNanos += TimeUnit.MINUTES.toNanos(1);
+    assertThat(archive.problems()).singleElement().asString().contains("is still saving");
+
+    tasks.remove().run();
+    assertThat(save(archive)).isEqualTo(Fit.FITS);
+    assertThat(archive.problems()).singleElement().asString().contains("has saved them");
+  }
+
+  @Test
   void filesAreBoundedInSizeAndNumber() throws IOException {
     var files = new RollbackFiles(FileSystemStorage.of(directory), 1);
     for (int number = 0; number <= RollbackFiles.MAX_FILES; number++) {
