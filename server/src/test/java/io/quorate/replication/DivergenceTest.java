@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
+import io.quorate.peer.convergence.ComparisonFormat;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.replication.api.ClusterChangeResult;
@@ -17,7 +18,9 @@ import io.quorate.replication.api.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -90,6 +93,19 @@ final class DivergenceTest {
     for (LoopbackNode node : List.of(first, second, third)) {
       await().until(() -> node.published().notReadyReason().isEmpty());
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void comparisonEndsAlthoughItsClientHasLeft() {
+    alter(second, NodeServices.Alteration.BYTE);
+    AtomicBoolean started = new AtomicBoolean();
+    third.ignore(path -> path.equals(ComparisonFormat.RANGE) && !started.getAndSet(true));
+    var response = first.leader().convergence(TIMEOUT_NANOS).toCompletableFuture();
+    await().untilTrue(started);
+    response.cancel(false);
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> !problemsOf(first).isEmpty());
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.quorate.core.compare.Comparison;
 import io.quorate.core.compare.Findings;
 import io.quorate.core.compare.Range;
 import io.quorate.core.compare.RangeRequest;
+import io.quorate.core.compare.Standing;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.peer.convergence.ConvergenceReports.WholeStore;
 import io.quorate.peer.convergence.DigestFormat.BucketSums;
@@ -53,6 +54,7 @@ final class ComparisonPass implements Comparison.Port {
 
   private final ComparedCluster cluster;
   private final KnownDifferences known;
+  private final WholeStores wholeStores;
   private final long version;
   private final Pace pace;
   private final Comparison comparison;
@@ -65,15 +67,22 @@ final class ComparisonPass implements Comparison.Port {
   private final Set<Integer> participants = new HashSet<>();
 
   private long pauseNanos;
+  private boolean publishedEarly;
 
   /**
    * @param version followers that have not acknowledged all through it are not compared
    * @param heapBytes for the fingerprints of all nodes together
    */
   ComparisonPass(
-      ComparedCluster cluster, KnownDifferences known, long version, Pace pace, long heapBytes) {
+      ComparedCluster cluster,
+      KnownDifferences known,
+      WholeStores wholeStores,
+      long version,
+      Pace pace,
+      long heapBytes) {
     this.cluster = cluster;
     this.known = known;
+    this.wholeStores = wholeStores;
     this.version = version;
     this.pace = pace;
     int followers = cluster.links().size();
@@ -161,30 +170,38 @@ final class ComparisonPass implements Comparison.Port {
 
   /**
    * The rest of a background pass can take minutes, so the first difference takes effect at once.
-   * Further ones wait for the end, which shows whether enough sound nodes are left.
+   * Further ones wait for the end, which shows whether enough sound nodes are left. A known one is
+   * repeated at once, because its node may have restarted and forgotten it.
    */
   @Override
   public void foundDifference(Findings soFar) {
-    if (pace == Pace.BACKGROUND && !known.any()) {
+    if (pace == Pace.BACKGROUND && !publishedEarly && (!known.any() || !blamesAnotherNode(soFar))) {
+      publishedEarly = true;
       publish(soFar);
     }
   }
 
+  private boolean blamesAnotherNode(Findings findings) {
+    return IntStream.range(0, findings.nodes().size())
+        .anyMatch(
+            node -> findings.standingOf(node) == Standing.DIVERGED && !cluster.isDiverged(node));
+  }
+
   @Override
   public void completed(Findings findings) {
-    Map<Integer, WholeStore> wholeStores = new HashMap<>();
+    Map<Integer, WholeStore> digests = new HashMap<>();
     List<CompletableFuture<?>> pending = publish(findings);
     for (int follower = 0; follower < cluster.links().size(); follower++) {
       boolean skipped = findings.nodes().get(follower + 1).skipped() != null;
       if (pace == Pace.FULL_SPEED && skipped && cluster.isConnected(follower)) {
-        pending.add(requestWholeStore(follower, wholeStores));
+        pending.add(requestWholeStore(follower, digests));
       }
     }
     // A lost verdict is no failure: the leader compares again while a difference is known. The
     // findings also stand if this leader hands over meanwhile.
     CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
         .handleAsync(
-            (delivered, lost) -> ConvergenceReports.of(cluster, version, findings, wholeStores),
+            (delivered, lost) -> ConvergenceReports.of(cluster, version, findings, digests),
             cluster.loop())
         .thenApply(report -> result.complete(new Result(report, !outdated.isEmpty())))
         .exceptionally(result::completeExceptionally);
@@ -222,10 +239,8 @@ final class ComparisonPass implements Comparison.Port {
    */
   private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, WholeStore> into) {
     boolean decides = outdated.contains(follower) && isIdle();
-    CompletableFuture<byte[]> response =
-        cluster.links().get(follower).request(DigestFormat.DIGESTS, Unpooled.EMPTY_BUFFER);
+    CompletableFuture<BucketSums> response = wholeStores.request(follower);
     return (decides ? response : response.orTimeout(DIGEST_TIMEOUT_NANOS, TimeUnit.NANOSECONDS))
-        .thenApply(body -> DigestFormat.readSums(Unpooled.wrappedBuffer(body)))
         .thenAcceptAsync(
             sums ->
                 into.put(follower + 1, new WholeStore(sums, decides && isOfComparedState(sums))),

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when a leader compares its replicas. One pass runs at a time, so the memory does not
  * depend on the number of clients. Waiting clients share the next pass, which replaces a background
- * pass. Owned by the loop.
+ * pass. It runs to its end even if they leave, or impatient clients could keep every pass from
+ * ending. Owned by the loop.
  */
 public final class Comparisons {
 
@@ -41,11 +42,12 @@ public final class Comparisons {
     }
   }
 
-  private record Running(Pace pace, List<Request> clients, CompletableFuture<Result> result) {}
+  private record Running(Pace pace, CompletableFuture<Result> result) {}
 
   private final ComparedCluster cluster;
   private final long heapBytes;
   private final KnownDifferences differences;
+  private final WholeStores wholeStores;
   private final List<Request> waiting = new ArrayList<>();
   private @Nullable Running running;
   private boolean pollScheduled;
@@ -63,6 +65,7 @@ public final class Comparisons {
     this.cluster = cluster;
     this.heapBytes = heapBytes;
     this.differences = new KnownDifferences(cluster);
+    this.wholeStores = new WholeStores(cluster);
   }
 
   public KnownDifferences differences() {
@@ -92,11 +95,7 @@ public final class Comparisons {
     if (coveredMask != reachable) {
       cluster.local().hastenComparison(nowNanos);
     }
-    if (running != null
-        && running.pace() == Pace.FULL_SPEED
-        && running.clients().stream().allMatch(client -> client.response().isDone())) {
-      running.result().cancel(false);
-    }
+
     boolean due =
         (cluster.local().isComparisonDue(nowNanos) && !cluster.links().isEmpty())
             || (nowNanos - endedNanos >= RECHECK_NANOS && differences.any());
@@ -166,8 +165,8 @@ public final class Comparisons {
     Pace pace = clients.isEmpty() ? Pace.BACKGROUND : Pace.FULL_SPEED;
     long version = requests.stream().mapToLong(Request::version).max().orElseThrow();
     CompletableFuture<Result> pass =
-        new ComparisonPass(cluster, differences, version, pace, heapBytes).start();
-    running = new Running(pace, clients, pass);
+        new ComparisonPass(cluster, differences, wholeStores, version, pace, heapBytes).start();
+    running = new Running(pace, pass);
     coveredMask = cluster.leader().followers().reachableMask();
     pass.whenComplete(
         (result, failure) -> {
