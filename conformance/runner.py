@@ -6,7 +6,7 @@ import time
 import traceback
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import dataclass, replace
 from enum import Enum
 
@@ -47,8 +47,7 @@ def play(scenario: Scenario, real: RealNode, driver: Driver, patience: float) ->
     except Exception:
         verdict, reason = Verdict.BROKEN, traceback.format_exc()
     outcome = Outcome(scenario, verdict, reason, time.monotonic() - started, stage.trace.copy())
-    with suppress(DriverError):
-        stage.close()
+    stage.close()
     return outcome
 
 

@@ -5,13 +5,14 @@ from __future__ import annotations
 import inspect
 import secrets
 import tempfile
+import threading
 import time
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable, TypeVar
 
-from .calls import Channel
+from .calls import Call, Channel
 from .checks import ScenarioError, wait_for
 from .cluster import Cluster
 from .driver import Driver, DriverError
@@ -33,6 +34,7 @@ class Stage:
         self._started = time.monotonic()
         self._real = real
         self._cleanups = ExitStack()
+        self._clients: list[Client] = []
         self._channel = Channel(driver, f"conformance/{secrets.token_hex(4)}/", patience, self._log)
         self.one_cancellable_call = driver.cancellable
         self.store = Store(real, self._channel.prefix)
@@ -52,7 +54,7 @@ class Stage:
             client.opened()
         except ScenarioError as error:
             raise DriverError(f"the driver has created no client: {error}") from None
-        self._cleanups.callback(lambda: client.close().ends_within(1))
+        self._clients.append(client)
         return client
 
     def connected_client(self, *nodes: Node, timeout_ms: int = LONG_TIMEOUT_MS, **settings: str) -> Client:
@@ -79,10 +81,20 @@ class Stage:
         self.wait_for(has_warned, f"the client warns about {key}")
 
     def close(self) -> None:
-        self._cleanups.close()
+        """Returns at once, because a client may need its whole timeout to close if the nodes still fail."""
+        closes: list[Call] = []
+        with suppress(DriverError):
+            closes = [client.close() for client in self._clients]
+        threading.Thread(target=self._clean_up_after, args=[closes]).start()
+
+    def _clean_up_after(self, closes: list[Call]) -> None:
+        """A client that outlived its nodes would send its retries to the next scenario that gets their ports."""
+        with self._cleanups:
+            for close in closes:
+                close.ends_within(2 * LONG_TIMEOUT_MS / 1000)  # one timeout for its tasks, and one for its releases
 
     def _log(self, line: str) -> None:
-        self.trace.append(f"{time.monotonic() - self._started:7.3f} {line}")
+        self.trace.append(f"{time.monotonic() - self._started:7.3f} {' '.join(line.splitlines())}")
 
 
 @dataclass(frozen=True)
