@@ -110,8 +110,7 @@ def _report(outcome: Outcome, label: str, is_expected: bool, whole_trace: bool) 
     lines = [f"{label:6} {outcome.scenario.name} ({outcome.seconds:.1f} s)"]
     if not is_expected:
         lines.append(outcome.scenario.demand)
-    if outcome.reason:
-        lines.append(outcome.reason)
+    lines += outcome.reason.splitlines()
     if whole_trace or not is_expected:
         lines += outcome.trace if whole_trace else outcome.trace[-TRACE_LINES:]
     print("\n    ".join(lines), flush=True)

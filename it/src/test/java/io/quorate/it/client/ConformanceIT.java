@@ -12,6 +12,9 @@ import io.quorate.it.support.util.Python;
 import io.quorate.it.support.util.TypeScript;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ConformanceIT {
   private static final String PYTHON_DRIVER = "python/tests/conformance_driver.py";
   private static final String TYPESCRIPT_DRIVER = "typescript/build/test/conformance-driver.js";
+
+  private static final Pattern PASS = Pattern.compile("(?m)^ok .*\\R");
+  private static final Pattern FAILURE = Pattern.compile("(?m)^(FAILED|ERROR) .*\\R( {4}.*\\R)*");
+  private static final Pattern TRACE_LINE = Pattern.compile("(?m)^ +\\d+\\.\\d{3} .*\\R");
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -98,7 +105,7 @@ final class ConformanceIT {
     run.command().addAll(driver);
     CompletableFuture<Command> result =
         CompletableFuture.supplyAsync(() -> Command.run(run), task -> new Thread(task).start());
-    return dynamicTest(form, () -> assertSucceeded(result.join()));
+    return dynamicTest(form, () -> assertPassed(form, result.join()));
   }
 
   private static List<String> javaDriver(String form) {
@@ -118,6 +125,19 @@ final class ConformanceIT {
     return Python.command(arguments)
         .directory(Python.PROJECT.resolve("..").toFile())
         .redirectErrorStream(true);
+  }
+
+  /** The reasons come before the traces, because a log may keep only the start of a message. */
+  private static void assertPassed(String form, Command result) {
+    String printed = PASS.matcher(result.printed()).replaceAll("");
+    String failures =
+        FAILURE.matcher(printed).results().map(MatchResult::group).collect(Collectors.joining());
+    String reasons = TRACE_LINE.matcher(failures).replaceAll("");
+    String rest = FAILURE.matcher(printed).replaceAll("");
+    assertThat(result.status())
+        .withFailMessage(
+            "%s: exit status %d%n%s%n%s%s", form, result.status(), reasons, failures, rest)
+        .isZero();
   }
 
   private static void assertSucceeded(Command result) {
