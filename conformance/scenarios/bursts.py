@@ -10,7 +10,7 @@ from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, Matcher, before, is_write
+from ..rules import ALWAYS, Exchange, Matcher, before, is_read, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import TTL_MS
 from .recoveries import is_write_of
@@ -49,6 +49,19 @@ def confirm_slowly(exchange: Exchange) -> Response:
     if response.status == 200:
         time.sleep(0.5)
     return response
+
+
+def warm_up(s: Stage, client: Client, count: int) -> None:
+    """A client may load code for its first concurrent calls, which takes seconds on a busy machine."""
+    overlap = s.a.on(is_read, before(lambda: time.sleep(0.1)), ALWAYS)
+
+    def are_served() -> bool:
+        calls = [client.get("absent") for _ in range(count)]
+        replies = [call.reply() for call in calls]
+        return all("result" in reply for reply in replies)
+
+    s.wait_for(are_served, "concurrent reads succeed")
+    overlap.end()
 
 
 def expect_turns(s: Stage, append: Callable[[Client, str, str], Call]) -> None:
@@ -111,6 +124,7 @@ def updates_queue_for_longer_than_the_timeout(s: Stage) -> None:
     count = 12
     s.store.put("k", "")
     client = s.connected_client(timeout_ms=2 * SHORT_TIMEOUT_MS)
+    warm_up(s, client, count)
     rival = before(lambda: s.store.put("k", s.store.get("k") or ""))
     s.a.on(lambda request: is_write(request) and b"x" * count in request.body, rival)
     s.a.on(is_write, confirm_slowly, ALWAYS)
