@@ -10,7 +10,7 @@ from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, Matcher, before, is_read, is_write
+from ..rules import ALWAYS, Exchange, before, is_read, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import TTL_MS
 from .recoveries import is_write_of
@@ -25,7 +25,8 @@ def is_row(request: Request) -> bool:
     return is_write(request) and ("row-" in request.path or b"row-" in request.body)
 
 
-def limit_rate(s: Stage, matches: Matcher) -> None:
+def limit_rate_of_rows(s: Stage) -> list[Request]:
+    """The list grows with each write that reaches the leader, also through a follower."""
     mutex, due = threading.Lock(), time.monotonic()
 
     def wait_for_turn() -> None:
@@ -34,11 +35,15 @@ def limit_rate(s: Stage, matches: Matcher) -> None:
             time.sleep(max(0, due - time.monotonic()))
             due = time.monotonic() + SECONDS_PER_WRITE
 
-    s.a.on(matches, before(wait_for_turn), ALWAYS)
+    def serve(exchange: Exchange) -> Response:
+        if is_row(exchange.request):
+            wait_for_turn()
+        return exchange.apply()
+
+    return s.a.on(is_write, serve, ALWAYS).requests
 
 
-def expect_renewals_during_burst(s: Stage, *keys: str) -> None:
-    requests = s.a.requests()
+def expect_renewals_during_burst(requests: list[Request], *keys: str) -> None:
     rows = [index for index, request in enumerate(requests) if is_row(request)]
     for key in keys:
         expect(any(map(is_write_of(key), requests[rows[0] : rows[-1]])), f"{key} is renewed during the burst")
@@ -84,11 +89,11 @@ def fenced_writes_come_in_a_burst(s: Stage) -> None:
     registration = client.register("instance", TTL_MS, "service", "address").opened()
     election = client.campaign("leader", TTL_MS).opened()
     election.reports(True)
-    limit_rate(s, is_row)
+    writes = limit_rate_of_rows(s)
     for call in [election.put("row-0", "v") for _ in range(BURST)]:
         call.succeeds()
     election.reports(True)
-    expect_renewals_during_burst(s, "lease", "instance")
+    expect_renewals_during_burst(writes, "lease", "instance")
     expect(lease.is_held() and registration.is_held(), "the lease and the registration are held")
     watch.delivers(*[("row-0", "v")] * BURST)
     cache.becomes({"row-0": "v"})
@@ -99,10 +104,10 @@ def fenced_writes_fail_in_a_burst(s: Stage) -> None:
     """A renewal does not wait behind writes whose own conditions fail."""
     s.store.put("row-0", "taken")
     lock = s.client().lock("lock", TTL_MS).opened()
-    limit_rate(s, is_row)
+    writes = limit_rate_of_rows(s)
     for call in [lock.put("row-0", "v", if_absent=True) for _ in range(BURST)]:
         call.fails_with("condition_failed", "unknown_outcome")  # the latter after a slow attempt was repeated
-    expect_renewals_during_burst(s, "lock")
+    expect_renewals_during_burst(writes, "lock")
     expect(lock.is_held(), "the lock is held")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from .. import responses
 from ..checks import expect, expect_equal
 from ..handles import Client, Task
+from ..messages import Request
 from ..rules import ALWAYS, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import LONG_TTL_MS, TTL_MS, is_waiting
@@ -33,8 +34,12 @@ def expect_locks_to_outlast(s: Stage, tasks: dict[str, Task]) -> None:
         task.finish()
 
 
+def is_release(request: Request) -> bool:
+    return request.method == "DELETE"
+
+
 def expect_releases(s: Stage, count: int) -> None:
-    s.wait_for(lambda: len(s.a.requests(lambda request: request.method == "DELETE")) >= count, "the locks are released")
+    s.wait_for(lambda: len(s.cluster.requests(is_release)) >= count, "the locks are released")
 
 
 @scenario
@@ -111,7 +116,7 @@ def waiters_wait_when_the_client_closes(s: Stage) -> None:
     client = s.client()
     election = client.campaign("leader", LONG_TTL_MS).opened()
     waiters = [client.lock("lock", LONG_TTL_MS), client.register("instance", LONG_TTL_MS, "service", "address")]
-    s.wait_for(lambda: len(s.a.requests(is_waiting)) > 1, "the client waits")
+    s.wait_for(lambda: len(s.cluster.requests(is_waiting)) > 1, "the client waits")
     s.expect_warning("instance")
     client.close().succeeds()
     for waiter in waiters:
