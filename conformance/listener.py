@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import ssl
+import sys
 import threading
 from contextlib import suppress
 from pathlib import Path
@@ -21,6 +22,7 @@ class Listener:
         self._tls = _server_context() if tls else None
         self._socket = _bind(0)
         self.port: int = self._socket.getsockname()[1]
+        self._reservation = _reserve(self.port)
         self._acceptor: threading.Thread | None = None
         self._connections: set[socket.socket] = set()
 
@@ -31,10 +33,15 @@ class Listener:
 
     def stop(self) -> None:
         """Refuses connections, but keeps the port from other scenarios."""
-        self.close()
+        self._stop_accepting()
         self._socket = _bind(self.port)
 
     def close(self) -> None:
+        self._stop_accepting()
+        if self._reservation:
+            self._reservation.close()
+
+    def _stop_accepting(self) -> None:
         acceptor, self._acceptor = self._acceptor, None
         _shut_down(self._socket)
         if acceptor:
@@ -70,6 +77,11 @@ def _bind(port: int) -> socket.socket:
     bound.settimeout(ACCEPT_SECONDS)
     bound.bind(("127.0.0.1", port))
     return bound
+
+
+def _reserve(port: int) -> socket.socket | None:
+    """A second socket holds the port while `stop` replaces the first. Only Linux lets the two share it."""
+    return _bind(port) if sys.platform == "linux" else None
 
 
 def _shut_down(sock: socket.socket) -> None:
