@@ -88,7 +88,8 @@ public final class PeerMessages {
                         settings.zone(),
                         state.disk().isFull(),
                         diskMonitor.speed(),
-                        state.isDiverged())));
+                        state.isDiverged(),
+                        linkHandover.hasNarrowLinks())));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }

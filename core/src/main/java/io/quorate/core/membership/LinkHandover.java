@@ -36,15 +36,29 @@ public final class LinkHandover {
   /** How many links that test has found clearly wider than the leader's. */
   private int widerLinks;
 
+  private boolean narrowLinks;
+
   public LinkHandover(RoleManager roles, Outbox outbox, long linkTimeoutNanos) {
     this.roles = roles;
     this.outbox = outbox;
     this.linkTimeoutNanos = linkTimeoutNanos;
   }
 
+  /**
+   * Whether this process has stepped down for its links, and has not led since. Keeping up as a
+   * follower does not refute that: the writes may only have paused.
+   */
+  public boolean hasNarrowLinks() {
+    return narrowLinks;
+  }
+
   /** Begins a test if one is due. */
   public void tick(long nowNanos) {
-    if (nowNanos < nextTestNanos || !(roles.current() instanceof LeaderRole leading)) {
+    if (!(roles.current() instanceof LeaderRole leading)) {
+      return;
+    }
+    narrowLinks = false;
+    if (nowNanos < nextTestNanos) {
       return;
     }
     List<Integer> successors = successors(leading.leader(), nowNanos);
@@ -72,6 +86,7 @@ public final class LinkHandover {
     widerLinks++;
     Leader leader = leading.leader();
     if (widerLinks >= followersNeeded(leader) && !successors(leader, nowNanos).isEmpty()) {
+      narrowLinks = true;
       roles.withdraw("its links are too narrow, and those between the others are wider", nowNanos);
     }
   }

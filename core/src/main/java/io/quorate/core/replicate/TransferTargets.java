@@ -32,6 +32,11 @@ public final class TransferTargets {
         && followers.lag().isClose(followers.get(follower));
   }
 
+  /** Whether the follower's latest leadership ended because of its narrow links. */
+  public boolean hasNarrowLinks(int follower) {
+    return followers.get(follower).narrowLinks;
+  }
+
   /** Whether the follower's data differs from that of a majority. It is then never a target. */
   public boolean isDiverged(int follower) {
     return followers.get(follower).foundDiverged || followers.get(follower).reportsDiverged;
@@ -50,7 +55,7 @@ public final class TransferTargets {
 
   /**
    * The most up-to-date of these streaming voters. If possible, and in this order, it has disk
-   * space, has no slow disk, is close, and is in the preferred zone.
+   * space, has no slow disk, is close, has no narrow links, and is in the preferred zone.
    */
   public int best(IntPredicate among, long nowNanos) {
     return followers.all().stream()
@@ -60,6 +65,7 @@ public final class TransferTargets {
             Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
                 .thenComparing(follower -> !follower.diskSpeed.isSlow())
                 .thenComparing(follower -> isClose(follower.index, nowNanos))
+                .thenComparing(follower -> !follower.narrowLinks)
                 .thenComparing(this::isInPreferredZone)
                 .thenComparingLong(follower -> follower.acknowledged.through()))
         .map(follower -> follower.index)

@@ -98,6 +98,9 @@ final class Story {
   /** The nodes that run a release without the cluster header. */
   Predicate<String> withoutHeaders = name -> false;
 
+  /** The nodes whose heartbeats arrive, but not their appends. */
+  Predicate<String> hasNarrowLinks = name -> false;
+
   final Map<String, String> zones = new HashMap<>();
 
   AvailabilitySettings availability = AvailabilitySettings.FIXED;

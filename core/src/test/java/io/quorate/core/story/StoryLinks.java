@@ -166,6 +166,9 @@ final class StoryLinks extends NoOpOutbox {
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
+    if (story.hasNarrowLinks.test(owner.name)) {
+      return;
+    }
     Append append = Cores.leaderOf(owner.node()).replicator().newAppendRequest(process, write);
     this.<Reply>send(
         peer,
@@ -206,6 +209,19 @@ final class StoryLinks extends NoOpOutbox {
         (to, respond) -> to.peers().onPull(pull, respond, story.nowNanos()),
         Wording::of,
         chunk -> owner.node().peers().onPullReply(peer, number, chunk, story.nowNanos()));
+  }
+
+  /** The links between other nodes are wider only than those of a node with narrow links. */
+  @Override
+  public void testLink(int sender, int receiver, long number) {
+    if (story.hasNarrowLinks.test(owner.name)) {
+      this.<Boolean>send(
+          sender,
+          "link test",
+          (to, respond) -> respond.accept(true),
+          wider -> "link is wider",
+          wider -> owner.node().peers().onWiderLink(number, story.nowNanos()));
+    }
   }
 
   @Override

@@ -140,7 +140,8 @@ public final class ReplicationFormat {
             heartbeat.marks(),
             ZoneFields.of(members),
             /* advertiseUrl= */ null,
-            heartbeat.progress().committedVersion())
+            heartbeat.progress().committedVersion(),
+            /* narrowLinks= */ false)
         .write(out, format);
   }
 

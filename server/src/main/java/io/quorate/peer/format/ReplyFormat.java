@@ -161,12 +161,12 @@ public final class ReplyFormat {
     ReportedPolicy stored = null;
     Membership members = null;
     QuorumMarks marks = QuorumMarks.NONE;
-    String zone = null;
+    HeartbeatReply.Machine machine = HeartbeatReply.Machine.UNREPORTED;
     if (message.reply() instanceof HeartbeatReply heartbeat) {
       stored = heartbeat.stored();
       members = heartbeat.newerMembers();
       marks = heartbeat.marks();
-      zone = heartbeat.machine().zone();
+      machine = heartbeat.machine();
     } else if (message.reply() instanceof VoteReply vote) {
       stored = vote.stored();
     }
@@ -182,9 +182,10 @@ public final class ReplyFormat {
         LeaderHealth.UNREPORTED,
         settings,
         marks,
-        ZoneFields.ofReply(zone, settings),
+        ZoneFields.ofReply(machine.zone(), settings),
         message.advertiseUrl(),
-        /* committedVersion= */ 0);
+        /* committedVersion= */ 0,
+        machine.narrowLinks());
   }
 
   /**
@@ -231,7 +232,8 @@ public final class ReplyFormat {
             fields.zones().zone(),
             (flags & DISK_FULL) != 0,
             diskSpeed(flags >> DISK_SPEED_SHIFT & 3),
-            (flags & DIVERGED) != 0);
+            (flags & DIVERGED) != 0,
+            fields.narrowLinks());
     return new HeartbeatReply(
         verdict, role(flags), responder, policy(fields), machine, news(flags, fields));
   }

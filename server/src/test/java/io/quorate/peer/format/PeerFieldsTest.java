@@ -182,6 +182,7 @@ final class PeerFieldsTest {
         marks,
         ZoneFields.NONE,
         null,
-        /* committedVersion= */ 0);
+        /* committedVersion= */ 0,
+        /* narrowLinks= */ false);
   }
 }
