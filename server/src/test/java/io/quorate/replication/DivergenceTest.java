@@ -122,6 +122,17 @@ final class DivergenceTest {
             () -> assertThat(join(first.leader().convergence(0)).followers()).contains(behind));
   }
 
+  @Test
+  void shortTimeoutDoesNotWaitUntilAFrozenFollowerIsDisconnected() {
+    await().until(() -> Boolean.TRUE.equals(compare().converged()));
+    third.cutOff();
+
+    Convergence report = join(first.leader().convergence(0));
+
+    assertThat(report.converged()).isNull();
+    assertThat(report.reason()).contains("third is catching up, or responds too slowly");
+  }
+
   private Convergence compare() {
     return join(first.leader().convergence(TIMEOUT_NANOS));
   }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -44,6 +45,9 @@ final class ComparisonPass implements Comparison.Port {
   /** How long a report waits for a digest that cannot change its verdict. */
   private static final long DIGEST_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** How long a follower may take over its first reply, even if a client's timeout has passed. */
+  private static final long MIN_FIRST_REPLY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int BACKGROUND_RANGE_BYTES = 256 << 10;
 
@@ -57,20 +61,26 @@ final class ComparisonPass implements Comparison.Port {
   private final WholeStores wholeStores;
   private final long version;
   private final Pace pace;
+  private final long firstReplyNanos;
   private final Comparison comparison;
   private final CompletableFuture<Result> result = new CompletableFuture<>();
 
   /** The followers of releases that cannot compare ranges. */
   private final Set<Integer> outdated = new HashSet<>();
 
-  /** The followers that have replied. A brief loss of one does not waste the pass. */
+  /** The followers that have replied. A brief loss of one does not waste a background pass. */
   private final Set<Integer> participants = new HashSet<>();
+
+  /** The followers whose reply has timed out. A request for their digests would only do so, too. */
+  private final Set<Integer> silent = new HashSet<>();
 
   private long pauseNanos;
   private boolean publishedEarly;
 
   /**
    * @param version followers that have not acknowledged all through it are not compared
+   * @param timeoutNanos limits the wait for a follower's first reply. A frozen follower still looks
+   *     connected for a link timeout
    * @param heapBytes for the fingerprints of all nodes together
    */
   ComparisonPass(
@@ -79,12 +89,15 @@ final class ComparisonPass implements Comparison.Port {
       WholeStores wholeStores,
       long version,
       Pace pace,
+      long timeoutNanos,
       long heapBytes) {
     this.cluster = cluster;
     this.known = known;
     this.wholeStores = wholeStores;
     this.version = version;
     this.pace = pace;
+    this.firstReplyNanos =
+        Math.min(Math.max(timeoutNanos, MIN_FIRST_REPLY_NANOS), FOLLOWER_TIMEOUT_NANOS);
     int followers = cluster.links().size();
     long share = heapBytes / (1 + (long) Comparison.FOLLOWER_FACTOR * followers);
     int limit =
@@ -130,14 +143,18 @@ final class ComparisonPass implements Comparison.Port {
 
   @Override
   public void request(int follower, RangeRequest request) {
-    long deadlineNanos = System.nanoTime() + FOLLOWER_TIMEOUT_NANOS;
+    long timeoutNanos = participants.contains(follower) ? FOLLOWER_TIMEOUT_NANOS : firstReplyNanos;
+    long deadlineNanos = System.nanoTime() + timeoutNanos;
     after(0, () -> attempt(follower, request, deadlineNanos));
   }
 
   private void attempt(int follower, RangeRequest request, long deadlineNanos) {
     String reason = cluster.whyNotComparable(follower, version);
     if (reason != null) {
-      if (participants.contains(follower) && System.nanoTime() - deadlineNanos < 0) {
+      // A client must not wait for a lost follower here. Comparisons retries within its timeout.
+      if (pace == Pace.BACKGROUND
+          && participants.contains(follower)
+          && System.nanoTime() - deadlineNanos < 0) {
         after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
       } else {
         comparison.skip(follower, reason);
@@ -146,6 +163,7 @@ final class ComparisonPass implements Comparison.Port {
     }
     then(
         send(follower, ComparisonFormat.RANGE, ComparisonFormat.write(request))
+            .orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
             .thenApply(
                 body ->
                     ComparisonFormat.readReply(Unpooled.wrappedBuffer(body), request.version())),
@@ -163,6 +181,9 @@ final class ComparisonPass implements Comparison.Port {
           } else if (System.nanoTime() - deadlineNanos < 0) {
             after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
           } else {
+            if (failure.getCause() instanceof TimeoutException) {
+              silent.add(follower);
+            }
             comparison.skip(follower, "is catching up, or responds too slowly");
           }
         });
@@ -193,7 +214,10 @@ final class ComparisonPass implements Comparison.Port {
     List<CompletableFuture<?>> pending = publish(findings);
     for (int follower = 0; follower < cluster.links().size(); follower++) {
       boolean skipped = findings.nodes().get(follower + 1).skipped() != null;
-      if (pace == Pace.FULL_SPEED && skipped && cluster.isConnected(follower)) {
+      if (pace == Pace.FULL_SPEED
+          && skipped
+          && cluster.isConnected(follower)
+          && !silent.contains(follower)) {
         pending.add(requestWholeStore(follower, digests));
       }
     }

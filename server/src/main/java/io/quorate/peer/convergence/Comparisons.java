@@ -164,8 +164,16 @@ public final class Comparisons {
         requests.stream().filter(request -> request.pace() == Pace.FULL_SPEED).toList();
     Pace pace = clients.isEmpty() ? Pace.BACKGROUND : Pace.FULL_SPEED;
     long version = requests.stream().mapToLong(Request::version).max().orElseThrow();
+    long nowNanos = System.nanoTime();
+    long timeoutNanos =
+        clients.stream()
+            .mapToLong(client -> client.deadlineNanos() - nowNanos)
+            .min()
+            .orElse(ComparisonPass.FOLLOWER_TIMEOUT_NANOS);
     CompletableFuture<Result> pass =
-        new ComparisonPass(cluster, differences, wholeStores, version, pace, heapBytes).start();
+        new ComparisonPass(
+                cluster, differences, wholeStores, version, pace, timeoutNanos, heapBytes)
+            .start();
     running = new Running(pace, pass);
     coveredMask = cluster.leader().followers().reachableMask();
     pass.whenComplete(
