@@ -122,7 +122,7 @@ final class RollbackIT {
   }
 
   private static Path awaitRollbackFile(ProcessNode node) throws IOException {
-    Eventually.asserted(() -> assertThat(node.printed()).contains(PROBLEM));
+    Eventually.asserted(() -> assertThat(node.printed()).contains(PROBLEM, "has saved"));
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(node.disk().path(), "rollback-*.jsonl")) {
       return files.iterator().next();
