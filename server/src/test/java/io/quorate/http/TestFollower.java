@@ -11,6 +11,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Store;
@@ -42,6 +43,8 @@ public final class TestFollower implements FollowerReplica {
   public final TestNode node = new TestNode(follower::store);
 
   public boolean caughtUp = true;
+
+  public volatile ZoneSettings zoneSettings = ZoneSettings.NONE;
 
   public volatile long defaultTimeoutNanos = 5_000_000_000L;
 
@@ -80,7 +83,8 @@ public final class TestFollower implements FollowerReplica {
   @Override
   public Membership membership() {
     return new Membership(
-        List.of("http://a", "http://b", "http://c", "http://d", "http://e"), 1, 2, 0, 0);
+            List.of("http://a", "http://b", "http://c", "http://d", "http://e"), 1, 2, 0, 0)
+        .with(zoneSettings);
   }
 
   @Override

@@ -4,16 +4,31 @@ import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded pool of connections to one node. Netty's pools cannot try several addresses for one
- * connection. Owned by one event loop.
+ * A bounded pool of connections to one node, for one or several lanes. A lane takes at most half of
+ * what the other lanes leave, so blocked lanes leave connections for a further one. Netty's pools
+ * cannot try several addresses for one connection. Owned by one event loop.
  */
 final class ConnectionPool {
+
+  private static final class Share {
+    /** Oldest first. Each belongs to a request, so MAX_REQUESTS limits them. */
+    final Set<Promise<Channel>> waiting = new LinkedHashSet<>();
+
+    /** Invariant: at most {@link ConnectionPool#laneCapacity}. */
+    int acquired;
+  }
+
+  private final int laneCapacity;
   private final int capacity;
   private final Supplier<Future<Channel>> connect;
   private final Predicate<Channel> isUsable;
@@ -21,48 +36,77 @@ final class ConnectionPool {
   /** The most recently used comes first. */
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
 
-  /** Oldest first. Each belongs to a request, so MAX_REQUESTS limits them. */
-  private final Set<Promise<Channel>> waiting = new LinkedHashSet<>();
+  /** The number of nodes limits the number of quorums, and so of entries. */
+  private final Map<Lane, Share> shares = new HashMap<>();
+
+  private final Map<Channel, Share> inUse = new HashMap<>();
 
   /** Connections that are in use or being opened. Invariant: at most {@link #capacity}. */
   private int acquired;
 
   private boolean serving;
 
-  ConnectionPool(int capacity, Supplier<Future<Channel>> connect, Predicate<Channel> isUsable) {
+  /**
+   * @param capacity of all lanes together. If it equals {@code laneCapacity}, the pool is for one
+   *     lane, which may take all of it
+   */
+  ConnectionPool(
+      int laneCapacity,
+      int capacity,
+      Supplier<Future<Channel>> connect,
+      Predicate<Channel> isUsable) {
+    this.laneCapacity = laneCapacity;
     this.capacity = capacity;
     this.connect = connect;
     this.isUsable = isUsable;
   }
 
   /** Completes the promise with a connection, which must be released once. */
-  void acquire(Promise<Channel> promise) {
-    if (isExhausted() || hasWaiters()) {
-      waiting.add(promise);
+  void acquire(Lane lane, Promise<Channel> promise) {
+    Share share = shareOf(lane);
+    if (isExhausted(share) || !share.waiting.isEmpty()) {
+      share.waiting.add(promise);
     } else {
-      supply(promise);
+      supply(share, promise);
     }
   }
 
   /**
    * Forgets a promise that still waits. A pool may stay exhausted for longer than its waiters live.
    */
-  void withdraw(Promise<Channel> promise) {
-    waiting.remove(promise);
+  void withdraw(Lane lane, Promise<Channel> promise) {
+    shareOf(lane).waiting.remove(promise);
   }
 
   void release(Channel channel) {
+    Share share = Objects.requireNonNull(inUse.remove(channel));
     idle.push(channel);
-    acquired--;
+    credit(share);
     serve();
   }
 
-  boolean isExhausted() {
-    return acquired == capacity;
+  boolean isExhausted(Lane lane) {
+    return isExhausted(shareOf(lane));
   }
 
-  boolean hasWaiters() {
-    return !waiting.isEmpty();
+  private boolean isExhausted(Share share) {
+    return share.acquired == laneCapacity
+        || (capacity > laneCapacity && share.acquired >= capacity - acquired);
+  }
+
+  /** Whether requests wait in the lane that uses this connection. */
+  boolean isAwaited(Channel channel) {
+    Share share = inUse.get(channel);
+    return share != null && !share.waiting.isEmpty();
+  }
+
+  private Share shareOf(Lane lane) {
+    return shares.computeIfAbsent(lane, unused -> new Share());
+  }
+
+  private void credit(Share share) {
+    share.acquired--;
+    acquired--;
   }
 
   private void serve() {
@@ -71,20 +115,35 @@ final class ConnectionPool {
     }
     serving = true;
     try {
-      while (acquired < capacity && hasWaiters()) {
-        Promise<Channel> oldest = waiting.iterator().next();
-        waiting.remove(oldest);
-        supply(oldest);
+      for (Share share = nextToServe(); share != null; share = nextToServe()) {
+        Promise<Channel> oldest = share.waiting.iterator().next();
+        share.waiting.remove(oldest);
+        supply(share, oldest);
       }
     } finally {
       serving = false;
     }
   }
 
-  private void supply(Promise<Channel> promise) {
+  /** Of the lanes that wait and may take a connection, the one that has the fewest. */
+  private @Nullable Share nextToServe() {
+    Share next = null;
+    for (Share share : shares.values()) {
+      if (!share.waiting.isEmpty()
+          && !isExhausted(share)
+          && (next == null || share.acquired < next.acquired)) {
+        next = share;
+      }
+    }
+    return next;
+  }
+
+  private void supply(Share share, Promise<Channel> promise) {
+    share.acquired++;
     acquired++;
     for (Channel channel = idle.poll(); channel != null; channel = idle.poll()) {
       if (isUsable.test(channel)) {
+        inUse.put(channel, share);
         promise.setSuccess(channel);
         return;
       }
@@ -94,9 +153,10 @@ final class ConnectionPool {
     opening.addListener(
         done -> {
           if (opening.isSuccess()) {
+            inUse.put(opening.getNow(), share);
             promise.setSuccess(opening.getNow());
           } else {
-            acquired--;
+            credit(share);
             promise.setFailure(opening.cause());
             serve();
           }

@@ -114,7 +114,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   void add(ForwardedRequest request) {
     Exchange exchange = request.exchange();
-    if (lane == Lane.WAIT) {
+    if (lane.equals(Lane.WAIT)) {
       exchange.whenDropped(this::drop, this::endWait);
     } else {
       exchange.whenDropped(this::drop);
@@ -166,7 +166,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
    */
   private Optional<LeaderAddress> target() {
     Optional<LeaderAddress> found = search.found();
-    boolean forKeys = lane.isOrdered() || lane == Lane.WAIT;
+    boolean forKeys = lane.isOrdered() || lane.equals(Lane.WAIT);
     return found.isEmpty() && forKeys ? search.beforeRemoval() : found;
   }
 
@@ -178,7 +178,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     lane = first.lane();
     Optional<LeaderAddress> found = target();
     String url = found.map(LeaderAddress::peerUrl).orElse(null);
-    boolean waits = lane == Lane.WAIT;
+    boolean waits = lane.equals(Lane.WAIT);
     if (url != null && (waits || lane.isOrdered()) && first.exchange().followsPendingWrite()) {
       retryLater("has not completed an earlier write of this connection");
     } else if (url != null && waits && connections.isExhausted(loop, url, lane)) {
@@ -318,7 +318,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       } else if (state == State.CONNECTING && abandon) {
         stopConnecting();
         retryLater("no longer leads");
-      } else if (state == State.CONNECTING && unsent.element().lane() != lane) {
+      } else if (state == State.CONNECTING && !unsent.element().lane().equals(lane)) {
         stopConnecting(); // the request that needed this lane has timed out
         advance();
       }

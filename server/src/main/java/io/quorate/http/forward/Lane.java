@@ -2,39 +2,64 @@ package io.quorate.http.forward;
 
 /**
  * What a request to another node may have to wait for. A request occupies its connection while it
- * waits, so each lane has its own pools, and cannot block the others.
+ * waits, so each lane has its own connections, and cannot block the others.
+ *
+ * <p>Each quorum is a lane. Of two different quorums, a degraded node or zone may block only one.
+ *
+ * @param followers for a write with another quorum than the default; else 0
+ * @param zones likewise
  */
-enum Lane {
-  /** Reads, which wait for no quorum. But their clients may be slow to take a large response. */
-  READ,
-  /** Writes that need less than the default. They can succeed while default writes cannot. */
-  LOW_QUORUM,
-  DEFAULT_QUORUM,
-  /** Writes that need more followers than the default, and reads that await a version. */
-  HIGH_QUORUM,
-  /** Requests that a single slow follower can delay. */
-  ALL_FOLLOWERS,
-  /** Writes that wait for their condition. */
-  WAIT,
-  /** Unbounded streams, and snapshots. */
-  STREAM,
-  /** Requests for the reports of other members, which may be frozen. */
-  REPORT,
-  /** The requests of administrators and of this node itself. */
-  CONTROL;
+record Lane(Kind kind, int followers, int zones) {
+
+  enum Kind {
+    /** Reads, which wait for no quorum. But their clients may be slow to take a large response. */
+    READ,
+    /** Writes that need less than the default. They can succeed while default writes cannot. */
+    LOW_QUORUM,
+    DEFAULT_QUORUM,
+    /**
+     * Writes that need more followers or zones than the default, and reads that await a version.
+     */
+    HIGH_QUORUM,
+    /** Writes that wait for their condition. */
+    WAIT,
+    /** Unbounded streams, and snapshots. */
+    STREAM,
+    /** Requests for the reports of other members, which may be frozen. */
+    REPORT,
+    /** The requests of administrators and of this node itself. */
+    CONTROL
+  }
+
+  static final Lane READ = of(Kind.READ);
+  static final Lane DEFAULT_QUORUM = of(Kind.DEFAULT_QUORUM);
+  static final Lane AWAITED_VERSION = of(Kind.HIGH_QUORUM);
+
+  /** Requests that any slow follower can delay. */
+  static final Lane ALL_FOLLOWERS =
+      new Lane(Kind.HIGH_QUORUM, Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  static final Lane WAIT = of(Kind.WAIT);
+  static final Lane STREAM = of(Kind.STREAM);
+  static final Lane REPORT = of(Kind.REPORT);
+  static final Lane CONTROL = of(Kind.CONTROL);
+
+  private static Lane of(Kind kind) {
+    return new Lane(kind, 0, 0);
+  }
 
   /** Whether the requests keep their order within a client's connection, also across lanes. */
   boolean isOrdered() {
-    return switch (this) {
-      case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, ALL_FOLLOWERS -> true;
+    return switch (kind) {
+      case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM -> true;
       case WAIT, STREAM, REPORT, CONTROL -> false;
     };
   }
 
   /** Whether the requests get only a {@linkplain LaneShares share} of the node's capacity. */
   boolean isRationed() {
-    return switch (this) {
-      case LOW_QUORUM, HIGH_QUORUM, ALL_FOLLOWERS, WAIT, STREAM -> true;
+    return switch (kind) {
+      case LOW_QUORUM, HIGH_QUORUM, WAIT, STREAM -> true;
       case READ, DEFAULT_QUORUM, REPORT, CONTROL -> false;
     };
   }
@@ -44,10 +69,11 @@ enum Lane {
    * lanes costs a round trip, so only a request for more than the default has to make one.
    */
   boolean accepts(Lane other) {
-    return switch (other) {
+    return switch (other.kind) {
       case READ, LOW_QUORUM, DEFAULT_QUORUM -> isOrdered();
-      case HIGH_QUORUM -> this == HIGH_QUORUM || this == ALL_FOLLOWERS;
-      case ALL_FOLLOWERS, WAIT, STREAM, REPORT, CONTROL -> this == other;
+      case HIGH_QUORUM ->
+          kind == Kind.HIGH_QUORUM && followers >= other.followers && zones >= other.zones;
+      case WAIT, STREAM, REPORT, CONTROL -> kind == other.kind;
     };
   }
 }

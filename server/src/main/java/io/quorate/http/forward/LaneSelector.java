@@ -37,7 +37,7 @@ final class LaneSelector {
     if (path.equals(Paths.CONVERGENCE)) {
       return Lane.ALL_FOLLOWERS;
     }
-    return exchange.query().has(QueryParameter.MIN_VERSION) ? Lane.HIGH_QUORUM : Lane.READ;
+    return exchange.query().has(QueryParameter.MIN_VERSION) ? Lane.AWAITED_VERSION : Lane.READ;
   }
 
   static Lane ofWrite(Query query, @Nullable Membership members) {
@@ -56,16 +56,18 @@ final class LaneSelector {
     ValidationErrors errors = new ValidationErrors();
     int quorum =
         Parameters.quorum(Parameters.quorumText(query, errors), range, defaultQuorum, errors);
-    int zones = namesZones ? Parameters.zones(query, nodes, errors) : defaultZones;
+    int impliedZones = quorum == 0 ? 1 : defaultZones;
+    int zones = namesZones ? Parameters.zones(query, nodes, errors) : impliedZones;
     if (errors.any()) {
       return Lane.ALL_FOLLOWERS; // the leader may know of more nodes, and accept the write
     }
     if (quorum > defaultQuorum || zones > defaultZones) {
-      // A further zone may have only one node.
-      return quorum == range.followers() || zones > defaultZones
+      return quorum == range.followers()
           ? Lane.ALL_FOLLOWERS
-          : Lane.HIGH_QUORUM;
+          : new Lane(Lane.Kind.HIGH_QUORUM, quorum, zones);
     }
-    return quorum < defaultQuorum || zones < defaultZones ? Lane.LOW_QUORUM : Lane.DEFAULT_QUORUM;
+    return quorum < defaultQuorum || zones < defaultZones
+        ? new Lane(Lane.Kind.LOW_QUORUM, quorum, zones)
+        : Lane.DEFAULT_QUORUM;
   }
 }

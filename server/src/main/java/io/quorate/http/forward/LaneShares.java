@@ -5,7 +5,6 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.memory.MemoryAccount;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,9 @@ final class LaneShares {
   }
 
   private final HttpOptions.Load limits;
-  private final Map<Lane, Usage> lanes = new EnumMap<>(Lane.class);
+
+  /** The number of nodes limits the number of quorums, and so of entries. */
+  private final Map<Lane, Usage> lanes = new HashMap<>();
 
   LaneShares(HttpOptions.Load limits) {
     this.limits = limits;
@@ -52,7 +53,7 @@ final class LaneShares {
     synchronized (this) {
       Usage usage = lanes.computeIfAbsent(lane, unused -> new Usage());
       // A small quorum does not cost a renewal the reserve that the budgets keep for it.
-      boolean hasReserve = lane == Lane.LOW_QUORUM && exchange.isRenewalOrDelete();
+      boolean hasReserve = lane.kind() == Lane.Kind.LOW_QUORUM && exchange.isRenewalOrDelete();
       if (!hasPlace(usage, caller) || !(hasReserve || hasMemory(usage, exchange, bodies))) {
         return null;
       }

@@ -24,14 +24,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderConnections {
 
-  /** Maximum connections per pool. Further requests wait for a free one. */
+  /** Maximum connections per lane and event loop. Further requests wait for a free one. */
   public static final int MAX_POOL_SIZE = 256;
 
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
   private static final int MAX_CONTROL_POOL_SIZE = 8;
 
-  private record PoolKey(EventLoop loop, String url, Lane lane, boolean encrypted) {}
+  /** The lanes of all quorums but the default together have the connections of this many lanes. */
+  private static final int QUORUM_LANES = 3;
+
+  /**
+   * @param kind {@code HIGH_QUORUM} also stands for {@code LOW_QUORUM}: their lanes share a pool
+   */
+  private record PoolKey(EventLoop loop, String url, Lane.Kind kind, boolean encrypted) {}
 
   /** How long to use plaintext with a peer that does not support TLS yet. */
   private static final long PLAINTEXT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -78,23 +84,26 @@ public final class LeaderConnections {
       String url,
       Lane lane,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
-    return acquire(keyOf(loop, url, lane), callback);
+    return acquire(keyOf(loop, url, lane), lane, callback);
   }
 
   /** Whether {@link #acquire} would wait for a connection that is in use. Call on the loop. */
   boolean isExhausted(EventLoop loop, String url, Lane lane) {
-    return pool(keyOf(loop, url, lane)).isExhausted();
+    return pool(keyOf(loop, url, lane)).isExhausted(lane);
   }
 
   private PoolKey keyOf(EventLoop loop, String url, Lane lane) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
+    Lane.Kind kind = lane.kind() == Lane.Kind.LOW_QUORUM ? Lane.Kind.HIGH_QUORUM : lane.kind();
     return new PoolKey(
-        loop, url, lane, !plain && (url.startsWith("https:") || credentials.triesToEncrypt()));
+        loop, url, kind, !plain && (url.startsWith("https:") || credentials.triesToEncrypt()));
   }
 
   private Runnable acquire(
-      PoolKey key, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
+      PoolKey key,
+      Lane lane,
+      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Promise<Channel> acquired = key.loop().newPromise();
     acquired.addListener(
         (FutureListener<Channel>)
@@ -103,17 +112,17 @@ public final class LeaderConnections {
                 callback.accept(handlerOf(opened.getNow()), null);
               } else if (connector(key).permitsPlaintextAfter(opened.cause())) {
                 plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
-                acquire(new PoolKey(key.loop(), key.url(), key.lane(), false), callback);
+                acquire(new PoolKey(key.loop(), key.url(), key.kind(), false), lane, callback);
               } else {
                 callback.accept(null, opened.cause());
               }
             });
     if (key.loop().inEventLoop()) {
-      pool(key).acquire(acquired);
+      pool(key).acquire(lane, acquired);
     } else {
-      key.loop().execute(() -> pool(key).acquire(acquired));
+      key.loop().execute(() -> pool(key).acquire(lane, acquired));
     }
-    return () -> pool(key).withdraw(acquired);
+    return () -> pool(key).withdraw(lane, acquired);
   }
 
   /** Returns the Authorization value for this node's own requests; empty if there is none. */
@@ -130,15 +139,20 @@ public final class LeaderConnections {
   }
 
   private ConnectionPool pool(PoolKey key) {
-    int capacity =
-        switch (key.lane()) {
-          case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, ALL_FOLLOWERS, STREAM, WAIT ->
-              poolSize;
+    int laneCapacity =
+        switch (key.kind()) {
+          case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, STREAM, WAIT -> poolSize;
           case REPORT, CONTROL -> MAX_CONTROL_POOL_SIZE;
         };
+    int lanes = key.kind() == Lane.Kind.HIGH_QUORUM ? QUORUM_LANES : 1;
     return pools.computeIfAbsent(
         key,
-        absent -> new ConnectionPool(capacity, () -> connect(key), LeaderConnections::isUsable));
+        absent ->
+            new ConnectionPool(
+                laneCapacity,
+                lanes * laneCapacity,
+                () -> connect(key),
+                LeaderConnections::isUsable));
   }
 
   private static HttpUrl urlOf(PoolKey key) {
@@ -172,6 +186,6 @@ public final class LeaderConnections {
         .addLast(
             new HttpClientCodec(
                 new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
-        .addLast(new LeaderConnectionHandler(host, pool::release, pool::hasWaiters));
+        .addLast(new LeaderConnectionHandler(host, pool::release, () -> pool.isAwaited(channel)));
   }
 }

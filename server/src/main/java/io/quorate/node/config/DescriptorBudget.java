@@ -21,7 +21,9 @@ public record DescriptorBudget(long limit) {
   /** Enough for the files, the peers of the largest cluster, forwarding and excess connections. */
   private static final long MAX_RESERVE = 4096;
 
-  /** Each of the seven large lanes of forwarding may use the limit divided by this. */
+  /**
+   * A large lane of forwarding may use the limit divided by this, and all lanes seven times that.
+   */
   private static final int FORWARDING_SHARE = 20;
 
   private static final Path LINUX_LIMITS = Path.of("/proc/self/limits");

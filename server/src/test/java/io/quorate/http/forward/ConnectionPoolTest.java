@@ -4,21 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ConnectionPoolTest {
-  private final Channel channel = new EmbeddedChannel();
-  private final ConnectionPool pool =
-      new ConnectionPool(1, () -> channel.eventLoop().newSucceededFuture(channel), any -> true);
+  private int opened;
 
   @Test
   void releasedConnectionGoesToTheOldestWaiterThatHasNotWithdrawn() {
-    Promise<Channel> holder = acquire();
-    Promise<Channel> withdrawn = acquire();
-    Promise<Channel> next = acquire();
-    Promise<Channel> last = acquire();
-    pool.withdraw(withdrawn);
+    var pool = new ConnectionPool(1, 1, this::connect, any -> true);
+    Promise<Channel> holder = acquire(pool, Lane.READ);
+    Promise<Channel> withdrawn = acquire(pool, Lane.READ);
+    Promise<Channel> next = acquire(pool, Lane.READ);
+    Promise<Channel> last = acquire(pool, Lane.READ);
+    pool.withdraw(Lane.READ, withdrawn);
     pool.release(holder.getNow());
 
     assertThat(withdrawn.isDone()).isFalse();
@@ -26,9 +30,60 @@ final class ConnectionPoolTest {
     assertThat(last.isDone()).isFalse();
   }
 
-  private Promise<Channel> acquire() {
-    Promise<Channel> promise = channel.eventLoop().newPromise();
-    pool.acquire(promise);
+  @Test
+  void blockedLanesLeaveConnectionsToFurtherOnesWithinTheCapacity() {
+    var pool = new ConnectionPool(8, 24, this::connect, any -> true);
+    List<Integer> taken = IntStream.range(0, 7).mapToObj(w -> fill(pool, w).size()).toList();
+
+    assertThat(taken).containsExactly(8, 8, 4, 2, 1, 1, 0);
+  }
+
+  @Test
+  void idleConnectionsServeEveryLane() {
+    var pool = new ConnectionPool(8, 24, this::connect, any -> true);
+    for (int quorum = 0; quorum < 7; quorum++) {
+      fill(pool, quorum).forEach(pool::release);
+    }
+
+    assertThat(opened).isEqualTo(8);
+  }
+
+  @Test
+  void releasedConnectionGoesToTheLaneThatHasNone() {
+    var pool = new ConnectionPool(1, 2, this::connect, any -> true);
+    Channel first = acquire(pool, lane(1)).getNow();
+    Channel second = acquire(pool, lane(2)).getNow();
+    Promise<Channel> sameAsSecond = acquire(pool, lane(2));
+    Promise<Channel> third = acquire(pool, lane(3));
+    assertThat(pool.isAwaited(first)).isFalse();
+    assertThat(pool.isAwaited(second)).isTrue();
+
+    pool.release(first);
+
+    assertThat(third.getNow()).isSameAs(first);
+    assertThat(sameAsSecond.isDone()).isFalse();
+  }
+
+  /** Takes all connections that the lane of this quorum can get. */
+  private static List<Channel> fill(ConnectionPool pool, int quorum) {
+    return Stream.generate(() -> lane(quorum))
+        .takeWhile(lane -> !pool.isExhausted(lane))
+        .map(lane -> acquire(pool, lane).getNow())
+        .toList();
+  }
+
+  private static Lane lane(int quorum) {
+    return new Lane(Lane.Kind.HIGH_QUORUM, quorum, 1);
+  }
+
+  private Future<Channel> connect() {
+    opened++;
+    return ImmediateEventExecutor.INSTANCE.newSucceededFuture(new EmbeddedChannel());
+  }
+
+  private static Promise<Channel> acquire(ConnectionPool pool, Lane lane) {
+    Promise<Channel> promise = ImmediateEventExecutor.INSTANCE.newPromise();
+    pool.acquire(lane, promise);
     return promise;
   }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
+import io.quorate.core.data.ZoneSettings;
 import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
@@ -84,6 +85,23 @@ final class ForwardIsolationTest {
     block(blockedPut(larger, "v"));
     assertThat(status("PUT", "/v1/kv/k?" + smaller, "v")).isEqualTo(200);
     assertThat(status("GET", "/v1/kv/k?consistency=confirmed", "")).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, w=all, zones=2",
+    "1, zones=3, zones=2",
+    "2, w=1, zones=1",
+    "2, zones=1, w=1",
+    "2, w=3, w=3&zones=1",
+    "2, w=0&zones=2, w=0"
+  })
+  void blockedWriteTakesNoConnectionFromARenewalWithAnotherQuorum(
+      int defaultZones, String blocked, String other) throws IOException {
+    follower.zoneSettings = new ZoneSettings(defaultZones, "");
+    serve(HttpOptions.DEFAULT, 1);
+    block(blockedPut(blocked, "v"));
+    assertThat(status("PATCH", "/v1/kv/lock?ttl=10s&" + other, "")).isEqualTo(200);
   }
 
   @Test
