@@ -39,7 +39,8 @@ final class DegradedNode {
   /** As with default settings. */
   private static final long WRITE_TIMEOUT_NANOS = TIMEOUT_NANOS * 5 / 2;
 
-  private static final long BOUND_NANOS = 60 * TIMEOUT_NANOS;
+  /** The slowest hand-over, from narrow links after earlier tests, takes 12 link timeouts. */
+  private static final long BOUND_NANOS = 20 * TIMEOUT_NANOS;
 
   /** A follower's window holds about this many of the values. */
   private static final int VALUES_PER_WINDOW = 4;
