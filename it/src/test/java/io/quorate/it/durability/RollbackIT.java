@@ -122,7 +122,10 @@ final class RollbackIT {
   }
 
   private static Path awaitRollbackFile(ProcessNode node) throws IOException {
-    Eventually.asserted(() -> assertThat(node.printed()).contains(PROBLEM, "has saved"));
+    Eventually.asserted(() -> assertThat(node.printed()).contains(PROBLEM));
+    // The log has only the problem's first text, which may say that the node is still saving.
+    Eventually.asserted(
+        () -> assertThat(node.client().status().path("health").toString()).contains("has saved"));
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(node.disk().path(), "rollback-*.jsonl")) {
       return files.iterator().next();
