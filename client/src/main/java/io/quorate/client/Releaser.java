@@ -62,7 +62,9 @@ final class Releaser {
 
   /** Ends the validity and the renewals. The key stays until {@link #release}, or its expiry. */
   void abandon(String reason) {
-    if (!abandoned.getAndSet(true) && !validity.hasEnded()) {
+    // Read first: a concurrent caller that loses the flag resigns, and then nobody would warn.
+    boolean hadEnded = validity.hasEnded();
+    if (!abandoned.getAndSet(true) && !hadEnded) {
       warnings.add("is left to expire: " + reason);
     }
     resign();
