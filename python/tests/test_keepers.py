@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 from support.cases import PATIENCE, URL, ClusterCase, FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import problem
+from support.fake_node import Reply, Seen, problem, written
 
 import quorate
 from quorate import Op
@@ -192,6 +192,27 @@ class Elections(KeeperCase):
 
         asyncio.run(main())
         self.assertIsNone(self.client.holder(self.key))
+
+
+class SlowTasks(FakeNodeCase):
+    def test_closing_the_client_gives_the_release_a_timeout_of_its_own(self) -> None:
+        self.start_patch(mock.patch("quorate._blocking.runtime.MAX_BLOCK_SECONDS", 0.001))  # to notice the clock
+        timeout, leading = 10 * PATIENCE, threading.Event()
+
+        def lead(lock: quorate.Lock) -> None:
+            leading.set()
+            lock.wait_ended()
+            self.advance_clock(0.6 * timeout)
+
+        def refuse_slowly(_: Seen) -> Reply:
+            self.advance_clock(0.6 * timeout)
+            return problem(503)
+
+        client = self.connect(written(), refuse_slowly, *[problem(503)] * 3, written(), timeout=timeout)
+        client.campaign("leader", 10 * timeout, lead)
+        eventually(leading.is_set)
+        client.close()
+        self.assertEqual([request.method for request in self.node.requests], ["PUT", *["DELETE"] * 5])
 
 
 class RefusedElections(FakeNodeCase):

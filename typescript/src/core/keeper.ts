@@ -26,7 +26,7 @@ abstract class Keeper implements Resource {
   readonly #controller = new AbortController();
   protected readonly stopped = this.#controller.signal;
   #stopListening = ignore;
-  /** One timeout after the keeper was stopped. */
+  /** One timeout after the keeper was stopped, or after the term that has ended since. */
   #deadline = Infinity;
   /** Set during a term. */
   #claim: Claim | undefined;
@@ -39,7 +39,7 @@ abstract class Keeper implements Resource {
   }
 
   close(): Promise<void> {
-    return this.finish(Infinity);
+    return this.finish(now() + this.calls.settings.timeout);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -142,6 +142,9 @@ abstract class Keeper implements Resource {
       }
     }
     this.#claim = undefined;
+    if (this.stopped.aborted) {
+      this.#deadline = now() + this.calls.settings.timeout; // the task may have left no time for the release
+    }
     await claim.release();
     if (hasFailed) {
       await sleep(PAUSE_AFTER_FAILURE_MS, this.stopped);

@@ -68,6 +68,19 @@ test("closing the client lets the task of withLock finish its step, and then rel
   assert.deepEqual(node.warnings, []);
 });
 
+test("closing the client waits for the release of an election whose task has used up the timeout", async (t) => {
+  await using node = await FakeNode.start();
+  const client = node.client({ timeout: HOUR });
+  const election = client.campaign("k", { ttl: 10 * HOUR }, async ({ signal }) => {
+    await aborted(signal);
+    moveWallClock(t, HOUR);
+  });
+  await eventually(() => election.isLeader);
+  node.respond = (exchange) => (node.exchanges.length < 3 ? exchange.refuse(503) : exchange.succeed());
+  await client.close();
+  assert.deepEqual(methods(node), ["PUT", "DELETE", "DELETE"]);
+});
+
 test("a task that fails while it stops is reported, unless it only passes on the abort", async () => {
   await using node = await FakeNode.start();
   const failure = new Error("cannot save the progress");

@@ -56,7 +56,7 @@ class Keeper(ABC):
         self._claim: Claim | None = None
         self._term: Term | None = None
         self._stopped = False
-        self._deadline = math.inf  # one timeout after the latest `stop`
+        self._deadline = math.inf  # one timeout after the latest `stop`, or after the term that has ended since
         self._stopping = self._runtime.latch()
         self._ended = self._runtime.latch()
         self._background: Background | None = None
@@ -192,6 +192,8 @@ class Keeper(ABC):
             if failed or not isinstance(error, LockLostError):
                 self._runtime.log.exception("the task of %s has failed, which ends its term", str(self.key))
         finally:
+            if self._stopped:  # the task may have left no time for the release
+                self._deadline = self._runtime.now() + self._calls.timeout
             self._term = claim.runner = None
         await claim.release()
         if failed:
