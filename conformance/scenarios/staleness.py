@@ -4,37 +4,50 @@ from __future__ import annotations
 
 import itertools
 import re
+import threading
 import time
 from functools import partial
 
 from .. import responses
 from ..checks import expect, expect_equal
+from ..handles import Cache
 from ..node import Node
 from ..rules import ALWAYS, Exchange, before, is_status, is_watch, version_of
 from ..stage import Stage, scenario
 from .caches import HELD_BACK, edit_streams, position_of, stop_position, write_between_pages
 
 
-def make_lag(s: Stage, nodes: list[Node]) -> None:
-    """The streams of these nodes have heartbeats, but no later write."""
-    heartbeats = stop_position(nodes, "nothing new")
-    s.wait_for(lambda: heartbeats, "a heartbeat is sent")
+def slow_down_next_stream(s: Stage, writes_per_heartbeat: int) -> list[Node]:
+    """Makes the node that sends the next block of a watch lag. The list grows with the sender of each block.
 
+    The requests do not tell which node that is, because a client gives up on one that responds late.
+    """
+    mutex, steps = threading.Lock(), itertools.count(0, writes_per_heartbeat)
+    senders: list[Node] = []
+    start = 0
 
-def make_first_stream_crawl(nodes: list[Node]) -> None:
-    """The first of these nodes to serve a watch advances by one write with each heartbeat."""
-    firsts: list[tuple[Node, str]] = []
-    steps = itertools.count()
-
-    def crawl(node: Node, block: str) -> str:
-        firsts.append((node, position_of(block)))
-        slow, start = firsts[0]
-        if node is not slow:
+    def lag(node: Node, block: str) -> str:
+        nonlocal start
+        epoch, version = position_of(block).partition(".")[0], version_of(position_of(block))
+        with mutex:
+            if not senders:
+                start = version
+            senders.append(node)
+        if node is not senders[0]:
             return block
-        return f": nothing new\nid: {start.partition('.')[0]}.{version_of(start) + next(steps)}\n\n"
+        # A resumed stream must begin where the client has requested.
+        return f": nothing new\nid: {epoch}.{min(version, start + next(steps))}\n\n"
 
-    for node in nodes:
-        node.edit_event = partial(crawl, node)
+    for node in s.cluster.nodes:
+        node.edit_event = partial(lag, node)
+    return senders
+
+
+def expect_move_from_lagging_node(s: Stage, cache: Cache) -> None:
+    senders = slow_down_next_stream(s, writes_per_heartbeat=0)
+    s.wait_for(lambda: senders, "a heartbeat is sent")
+    s.store.put("a", "1")
+    cache.becomes({"a": "1"})
 
 
 @scenario
@@ -88,7 +101,8 @@ def cache_falls_behind_the_leader(s: Stage) -> None:
     cache = s.client().cache("in/").opened()
     s.store.put("in/a", "1")
     cache.becomes({"in/a": "1"})  # a copy that has yet to catch up would turn stale for that reason
-    make_lag(s, s.cluster.nodes)
+    heartbeats = stop_position(s.cluster.nodes, "nothing new")
+    s.wait_for(lambda: heartbeats, "a heartbeat is sent")
     s.store.put("out", "1")
     cache.becomes_stale()
     edit_streams(s, str)
@@ -100,10 +114,7 @@ def cache_leaves_a_lagging_follower(s: Stage) -> None:
     """The copy moves to another follower, although the one that lags has the fewest watches."""
     s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
     s.b.status["watchers"], s.c.status["watchers"] = 0, 100
-    cache = s.client().cache("").opened()
-    make_lag(s, [s.b if s.b.requests(is_watch) else s.c])
-    s.store.put("a", "1")
-    cache.becomes({"a": "1"})
+    expect_move_from_lagging_node(s, s.client().cache("").opened())
 
 
 @scenario
@@ -111,10 +122,7 @@ def cache_leaves_a_lagging_follower_without_the_leader(s: Stage) -> None:
     """The copy also moves if the leader is out of reach, and the search prefers the follower that lags."""
     s.a.stop()
     s.c.on(is_status, before(lambda: time.sleep(0.1)), ALWAYS)
-    cache = s.client(s.b, s.c).cache("").opened()
-    make_lag(s, [s.b if s.b.requests(is_watch) else s.c])
-    s.store.put("a", "1")
-    cache.becomes({"a": "1"})
+    expect_move_from_lagging_node(s, s.client(s.b, s.c).cache("").opened())
 
 
 @scenario
@@ -123,7 +131,7 @@ def cache_loads_from_a_lagging_follower(s: Stage) -> None:
     s.store.write({"in/a": "1", "in/b": "1"})
     s.a.on(is_watch, responses.WATCH_LIMIT, ALWAYS)
     write_between_pages(s, {f"out/{number}": "1" for number in range(200)})
-    make_first_stream_crawl([s.b, s.c])
+    slow_down_next_stream(s, writes_per_heartbeat=1)
     s.client(timeout_ms=8_000).cache("in/").opened().becomes({"in/a": "1", "in/b": "1"})
 
 
