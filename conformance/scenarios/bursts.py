@@ -26,7 +26,8 @@ def is_row(request: Request) -> bool:
 
 
 def limit_rate_of_rows(s: Stage) -> list[Request]:
-    """The list grows with each write that reaches the leader, also through a follower."""
+    """The list has the writes in the order of their turns, because a whole burst may arrive before one renewal."""
+    served: list[Request] = []
     mutex, due = threading.Lock(), time.monotonic()
 
     def wait_for_turn() -> None:
@@ -38,9 +39,11 @@ def limit_rate_of_rows(s: Stage) -> list[Request]:
     def serve(exchange: Exchange) -> Response:
         if is_row(exchange.request):
             wait_for_turn()
+        served.append(exchange.request)
         return exchange.apply()
 
-    return s.a.on(is_write, serve, ALWAYS).requests
+    s.a.on(is_write, serve, ALWAYS)
+    return served
 
 
 def expect_renewals_during_burst(requests: list[Request], *keys: str) -> None:
@@ -76,7 +79,8 @@ def expect_turns(s: Stage, append: Callable[[Client, str, str], Call]) -> None:
     for call in [append(client, "k", "x") for _ in range(CONTENDERS)]:
         call.succeeds()
     expect_equal(s.store.get("k"), "x" * CONTENDERS)
-    count = len(writes.requests)
+    # An attempt that has timed out is repeated with the same key.
+    count = len({write.headers.get("idempotency-key", number) for number, write in enumerate(writes.requests)})
     expect(count <= MAX_WRITES_PER_CONTENDER * CONTENDERS, f"{CONTENDERS} calls need far fewer than {count} writes")
 
 
