@@ -7,7 +7,8 @@ import secrets
 import tempfile
 import threading
 import time
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable, TypeVar
@@ -71,14 +72,20 @@ class Stage:
     def wait_for(self, condition: Callable[[], T | None], demand: str) -> T:
         return wait_for(condition, demand, self._channel.patience)
 
-    def expect_warning(self, key: str, *nodes: Node) -> None:
-        """Waits for a warning that names the key, or one of the nodes."""
-        names = [self._channel.prefix + key, *(node.id for node in nodes)]
+    def expect_warning(self, key: str) -> None:
+        """Waits for a warning that names the key."""
+        self.wait_for(lambda: self._count_warnings(self._channel.prefix + key), f"the client warns about {key}")
 
-        def has_warned() -> bool:
-            return any(self._channel.call("warnings", containing=name).succeeds()["warnings"] for name in names)
+    @contextmanager
+    def expecting_warning(self, key: str, node: Node) -> Iterator[None]:
+        """Then waits for a new warning that names the key or the node, whose port an earlier scenario may have had."""
 
-        self.wait_for(has_warned, f"the client warns about {key}")
+        def count() -> int:
+            return self._count_warnings(self._channel.prefix + key) + self._count_warnings(node.id)
+
+        earlier = count()
+        yield
+        self.wait_for(lambda: count() > earlier, f"the client warns about {key}")
 
     def close(self) -> None:
         """Returns at once, because a client may need its whole timeout to close if the nodes still fail."""
@@ -92,6 +99,9 @@ class Stage:
         with self._cleanups:
             for close in closes:
                 close.ends_within(2 * LONG_TIMEOUT_MS / 1000)  # one timeout for its tasks, and one for its releases
+
+    def _count_warnings(self, containing: str) -> int:
+        return len(self._channel.call("warnings", containing=containing).succeeds()["warnings"])
 
     def _log(self, line: str) -> None:
         self.trace.append(f"{time.monotonic() - self._started:7.3f} {' '.join(line.splitlines())}")

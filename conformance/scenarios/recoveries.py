@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from .. import responses
 from ..checks import expect, expect_equal
+from ..handles import Client
 from ..messages import Request, Response
 from ..rules import ALWAYS, Action, Exchange, Matcher, is_watch, is_write, lose_request
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
@@ -108,7 +109,8 @@ def streams_wait_for_a_new_token(s: Stage) -> None:
     watch = s.connected_client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).watch("watched").opened()
     cache = s.connected_client(token_file=str(file), timeout_ms=SHORT_TIMEOUT_MS).cache("cached").opened()
     s.cluster.token = "new"
-    s.a.drop_connections()
+    for node in s.cluster.nodes:  # a follower has the stream if the leader has responded late
+        node.drop_connections()
     s.store.write({"watched": "1", "cached": "2"})
     s.expect_warning("watched")
     s.expect_warning("cached")
@@ -120,10 +122,8 @@ def streams_wait_for_a_new_token(s: Stage) -> None:
 @scenario
 def streams_lose_their_cluster(s: Stage) -> None:
     """A watch and a cache warn while they wait."""
-    watched, cached = (s.new_cluster(1).nodes[0] for _ in range(2))
-    s.connected_client(watched, timeout_ms=SHORT_TIMEOUT_MS).watch("watched").opened()
-    s.connected_client(cached, timeout_ms=SHORT_TIMEOUT_MS).cache("cached").opened()
-    watched.stop()
-    cached.stop()
-    s.expect_warning("watched", watched)
-    s.expect_warning("cached", cached)
+    for key, open_stream in (("watched", Client.watch), ("cached", Client.cache)):
+        node = s.new_cluster(1).nodes[0]
+        with s.expecting_warning(key, node):
+            open_stream(s.connected_client(node, timeout_ms=SHORT_TIMEOUT_MS), key).opened()
+            node.stop()
