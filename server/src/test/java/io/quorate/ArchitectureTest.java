@@ -28,6 +28,10 @@ final class ArchitectureTest {
       List.of(
           "io.quorate.admin",
           "io.quorate.admin.init",
+          "io.quorate.backup.follow",
+          "io.quorate.backup.past",
+          "io.quorate.backup.cluster",
+          "io.quorate.backup.folder",
           "io.quorate.node",
           "io.quorate.node.control",
           "io.quorate.node.config",

@@ -1,16 +1,23 @@
 package io.quorate.cli;
 
+import io.quorate.cli.undo.ShellWords;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Revision;
+import io.quorate.client.UnknownOutcomeException;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Screen;
 import io.quorate.command.Terminal;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(description = "Deletes a key, whether or not it exists, and prints the revision.")
 final class DeleteCommand extends WriteCommand {
@@ -29,6 +36,8 @@ final class DeleteCommand extends WriteCommand {
   @Option(names = "--if-value", paramLabel = "TEXT", description = "only if the key has this value")
   private @Nullable String expected;
 
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     if (expected != null && (prefix || match != null)) {
@@ -46,9 +55,35 @@ final class DeleteCommand extends WriteCommand {
     if (match != null) {
       throw CommandException.badUsage("--if-match is for one key; leave it out with --prefix");
     }
-    long deleted = client.deletePrefix(key, quorum.get());
+    Revision before = Screen.isAttached() ? client.page(key, "", 1, false).revision() : null;
+    long deleted;
+    try {
+      deleted = client.deletePrefix(key, quorum.get());
+    } catch (UnknownOutcomeException midway) {
+      printWayBack(before, terminal);
+      throw midway;
+    }
     String text = "deleted " + deleted + (deleted == 1 ? " key" : " keys");
     json.print(terminal, text, out -> out.writeNumberField("deleted", deleted));
+    if (deleted > 0) {
+      printWayBack(before, terminal);
+    }
     return ExitStatus.OK;
+  }
+
+  private void printWayBack(@Nullable Revision before, Terminal terminal) throws IOException {
+    if (before == null) {
+      return;
+    }
+    List<String> options =
+        ShellWords.optionsExcept(spec.commandLine().getParseResult(), Set.of("--prefix", "--json"));
+    options.addAll(List.of("--at", before.toString()));
+    terminal.out().flush();
+    terminal
+        .err()
+        .println(
+            "to go back: "
+                + ShellWords.command(terminal.program(), "revert", key, options)
+                + "\nfor values that were not written recently, add --from with a backup");
   }
 }

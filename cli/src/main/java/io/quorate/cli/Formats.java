@@ -57,6 +57,12 @@ public final class Formats {
             match -> Matcher.quoteReplacement(hex(match.group().getBytes(StandardCharsets.UTF_8))));
   }
 
+  /** As {@link #visible(String)}. All bytes of a value that is not UTF-8 are escaped. */
+  public static String visible(byte[] value) {
+    String text = utf8(value);
+    return text == null ? hex(value) : visible(text);
+  }
+
   /** A time in whole seconds, minutes, hours or days. */
   public static String rounded(Duration time) {
     if (time.toMinutes() < 2) {
@@ -81,7 +87,8 @@ public final class Formats {
     writeLifetime(json, entry);
   }
 
-  static void writeValue(JsonGenerator json, byte[] value) throws IOException {
+  /** Writes the field {@code value}, or {@code value_base64} unless the value is UTF-8. */
+  public static void writeValue(JsonGenerator json, byte[] value) throws IOException {
     String text = utf8(value);
     if (text == null) {
       json.writeBinaryField("value_base64", value);

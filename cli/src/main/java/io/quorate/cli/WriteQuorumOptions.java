@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options {@code --w} and {@code --zones}. */
-final class WriteQuorumOptions {
+public final class WriteQuorumOptions {
 
   @Mixin private QuorumOption followers = new QuorumOption();
 
@@ -21,7 +21,7 @@ final class WriteQuorumOptions {
           "how many zones must have the write, including the leader's zone (default: the cluster's)")
   private @Nullable Integer zones;
 
-  Quorum get() {
+  public Quorum get() {
     return zones == null ? followers.get() : followers.get().inZones(zones);
   }
 

@@ -2,9 +2,11 @@ package io.quorate.command;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
+import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /** A command that uses a cluster through the client. */
@@ -12,6 +14,8 @@ public abstract class ClientCommand implements Subcommand {
   @Mixin protected ClusterOptions cluster = new ClusterOptions();
   @Mixin protected JsonOption json = new JsonOption();
   @Mixin private TimeoutOption timeout = new TimeoutOption("10s", Duration.ofMinutes(5));
+
+  private @Nullable Credentials credentials;
 
   /**
    * Leaves the JDK's logging without handlers, because a command reports failures itself. Setting a
@@ -27,6 +31,18 @@ public abstract class ClientCommand implements Subcommand {
   protected abstract int run(QuorateClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException;
 
+  /** The credentials of the client. They are read once, because a token may come from a pipe. */
+  protected final Credentials credentials(Terminal terminal) throws CommandException {
+    if (credentials == null) {
+      credentials = cluster.credentials(terminal).forClient();
+    }
+    return credentials;
+  }
+
+  protected final Duration timeout() throws CommandException {
+    return timeout.get();
+  }
+
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
     silenceClientLog();
@@ -34,7 +50,7 @@ public abstract class ClientCommand implements Subcommand {
     try (QuorateClient client =
         QuorateClient.builder(urls)
             .timeout(timeout.get())
-            .credentials(cluster.credentials(terminal).forClient())
+            .credentials(credentials(terminal))
             .build()) {
       return run(client, terminal);
     } catch (IllegalArgumentException invalid) {

@@ -1,5 +1,7 @@
 package io.quorate.admin;
 
+import io.quorate.backup.cluster.Cluster;
+import io.quorate.backup.follow.Reporter;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
@@ -29,15 +31,27 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Downloads a snapshot of a running cluster, and verifies it.",
-      "With --data-dir, or with DATA_DIR and no URL, reads the directory of a stopped node instead. The snapshot then lacks any writes that this node had not received."
+      "With --data-dir, or with DATA_DIR and no URL, reads the directory of a stopped node instead. The snapshot then lacks any writes that this node had not received.",
+      "With --follow, FILE is a folder, which gets snapshots and every confirmed write until the command is stopped."
     })
 final class BackupCommand extends ClientCommand {
+
+  private static final String DEFAULT_KEEP = "7d";
 
   @Parameters(paramLabel = "FILE", description = "the file to create, or - for standard output")
   private Path file = Path.of("");
 
   @Option(names = "--data-dir", paramLabel = "DIR", description = "the directory of a stopped node")
   private @Nullable Path directory;
+
+  @Option(names = "--follow", description = "keep a continuous backup in the folder FILE")
+  private boolean follow;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "TIME",
+      description = "with --follow: how far back the folder goes (default: " + DEFAULT_KEEP + ")")
+  private @Nullable String keep;
 
   /** Whether DATA_DIR takes precedence over QUORATE_URL, and there is no default URL. */
   private boolean prefersDirectory;
@@ -54,6 +68,16 @@ final class BackupCommand extends ClientCommand {
 
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    if (follow) {
+      if (directory != null || isPiped()) {
+        throw CommandException.badUsage(
+            "--follow copies a running cluster to a folder; it takes neither --data-dir nor -");
+      }
+      return super.run(terminal);
+    }
+    if (keep != null) {
+      throw CommandException.badUsage("--keep is for a continuous backup; add --follow");
+    }
     if (!isPiped() && Files.exists(file)) {
       throw CommandException.badUsage(
           "FILE: \"" + file + "\" exists; takes a file that does not exist yet");
@@ -67,7 +91,23 @@ final class BackupCommand extends ClientCommand {
   }
 
   @Override
-  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    if (!follow) {
+      return download(client, terminal);
+    }
+    try (Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout())) {
+      ContinuousBackup.run(
+          file,
+          nodes,
+          Objects.requireNonNullElse(keep, DEFAULT_KEEP),
+          new Reporter(terminal, json));
+    }
+    return ExitStatus.OK;
+  }
+
+  private int download(QuorateClient client, Terminal terminal)
+      throws CommandException, IOException {
     Path partial = createTemporary(ExitStatus.BAD_USAGE, terminal);
     long bytes;
     boolean current;

@@ -1,8 +1,16 @@
 package io.quorate.admin;
 
+import io.quorate.backup.cluster.Selection;
+import io.quorate.backup.folder.FileNames;
+import io.quorate.backup.past.Moment;
+import io.quorate.backup.past.MomentParser;
+import io.quorate.backup.past.PastState;
+import io.quorate.backup.past.StateSnapshot;
+import io.quorate.backup.past.Timeline;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;
+import io.quorate.command.Progress;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.UnusableFileException;
@@ -35,7 +43,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Creates a data directory from a snapshot file, as GET /v1/snapshot returns it.",
-      "Nodes restored from the same file form a new cluster."
+      "Nodes restored from the same file form a new cluster. So do nodes restored from the folder of"
+          + " backup --follow, at the same revision."
     })
 final class RestoreCommand implements Subcommand {
 
@@ -45,7 +54,7 @@ final class RestoreCommand implements Subcommand {
 
   @Parameters(
       paramLabel = "FILE",
-      description = "the snapshot file or a pipe, or - for standard input")
+      description = "the snapshot file or a pipe, - for standard input, or a backup's folder")
   private Path file = Path.of("");
 
   @Option(
@@ -64,14 +73,26 @@ final class RestoreCommand implements Subcommand {
               + UNIT_CONFIG)
   private @Nullable Path config;
 
+  @Option(
+      names = "--at",
+      paramLabel = "MOMENT",
+      description = "for a folder: " + MomentParser.FORMS + " (default: the backup's end)")
+  private @Nullable String at;
+
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
-  public int run(Terminal terminal) throws CommandException, IOException {
+  public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
     Path to = directory != null ? directory : configuredDataDirectory(terminal);
-    if (!file.equals(STANDARD_STREAM) && (!Files.isReadable(file) || Files.isDirectory(file))) {
+    boolean isFolder = !file.equals(STANDARD_STREAM) && FileNames.isBackupFolder(file);
+    if (!file.equals(STANDARD_STREAM)
+        && (!Files.isReadable(file) || (Files.isDirectory(file) && !isFolder))) {
       throw CommandException.badUsage(
           "FILE: got \"" + file + "\"; takes a snapshot file that can be read");
+    }
+    if (at != null && !isFolder) {
+      throw CommandException.badUsage(
+          "--at needs the folder of backup --follow; a snapshot file has only one moment");
     }
     if (to == null) {
       throw CommandException.badUsage(
@@ -82,9 +103,14 @@ final class RestoreCommand implements Subcommand {
           "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
     }
     List<String> configured = configuredMembers(terminal);
+    PastState past = isFolder ? load(terminal) : null;
+    long incarnation = new SecureRandom().nextLong();
     SnapshotFile.Summary summary;
     try {
-      summary = restore(to, new SecureRandom().nextLong(), terminal);
+      summary =
+          past == null
+              ? restore(to, incarnation, terminal)
+              : Restore.fromStream(file.toString(), new StateSnapshot(past), to, incarnation);
     } catch (RefusedException | CorruptionException refused) {
       throw CommandException.failed("nothing was restored: " + refused.getMessage());
     } catch (IOException failed) {
@@ -122,7 +148,8 @@ final class RestoreCommand implements Subcommand {
             + describe(summary)
             + " to "
             + to
-            + (members.isEmpty() ? "" : "\nthe backup's members were " + String.join(",", members)),
+            + (members.isEmpty() ? "" : "\nthe backup's members were " + String.join(",", members))
+            + (past == null ? "" : describeNextSteps(past, summary)),
         out -> {
           StateHead state = summary.head().state();
           out.writeStringField("data_dir", to.toString());
@@ -131,8 +158,31 @@ final class RestoreCommand implements Subcommand {
           out.writeNumberField("version", state.lastVersion());
           out.writeFieldName("members");
           out.writeArray(members.toArray(String[]::new), 0, members.size());
+          if (past != null) {
+            out.writeStringField("revision", past.revision().toString());
+          }
         });
     return ExitStatus.OK;
+  }
+
+  private PastState load(Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    Moment moment = MomentParser.parse(at);
+    Timeline timeline = Timeline.open("FILE", file);
+    timeline.problems().forEach(line -> terminal.err().println("warning: " + line));
+    try (Progress progress = Progress.on(terminal, "read")) {
+      PastState state = PastState.load(timeline, moment, Selection.ALL, progress);
+      terminal.err().println("restoring " + state.description());
+      return state;
+    }
+  }
+
+  /** An age, or the end of a running backup, would give each node another revision. */
+  private static String describeNextSteps(PastState past, SnapshotFile.Summary summary) {
+    return "\nrestore the other nodes with --at "
+        + past.revision()
+        + "; the backup has floor "
+        + summary.head().minWriteQuorum();
   }
 
   private List<String> configuredMembers(Terminal terminal) throws CommandException {

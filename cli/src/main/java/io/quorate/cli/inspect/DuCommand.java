@@ -3,7 +3,7 @@ package io.quorate.cli.inspect;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
-import io.quorate.command.Screen;
+import io.quorate.command.Progress;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -53,8 +53,7 @@ final class DuCommand extends InspectCommand {
             .withParameter("prefix", prefix)
             .withParameter("delimiter", delimiter);
     UsageTotals totals = new UsageTotals(limit);
-    Screen screen = Screen.isAttached() ? Screen.measure() : null;
-    try (ScanProgress progress = new ScanProgress(terminal.err(), screen, System::nanoTime)) {
+    try (Progress progress = Progress.on(terminal, "scanned")) {
       Request request = first;
       while (true) {
         JsonObject page = client.get(request, "folders").json();
@@ -63,7 +62,7 @@ final class DuCommand extends InspectCommand {
         if (next == null) {
           return totals;
         }
-        progress.update(totals.all().keys(), page.getLong("remaining_keys", 0));
+        progress.update(totals.all().keys(), page.getLong("remaining_keys", 0), "keys");
         request = first.withParameter("after", next);
       }
     }

@@ -1,13 +1,7 @@
 package io.quorate.cli.inspect;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.command.Screen;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -58,29 +52,5 @@ final class DuCommandTest {
             "folders":[{"prefix":"b/","keys":2,"bytes":1200}],"omitted_folders":3,
             "largest":[{"key":"a/1","bytes":897}]}
             """);
-  }
-
-  @Test
-  void barFitsTheWindowAndIsErased() {
-    var err = new ByteArrayOutputStream();
-    try (var progress =
-        new ScanProgress(new PrintStream(err, true, UTF_8), new Screen(24, 37), () -> 0)) {
-      progress.update(10, 90);
-    }
-    assertThat(err.toString(UTF_8))
-        .isEqualTo(Screen.ERASE_LINE + "[###" + "-".repeat(27) + "] 10%" + Screen.ERASE_LINE);
-  }
-
-  @Test
-  void progressInAPipeIsAnOccasionalLine() {
-    var err = new ByteArrayOutputStream();
-    var clock = new AtomicLong();
-    try (var progress = new ScanProgress(new PrintStream(err, true, UTF_8), null, clock::get)) {
-      progress.update(10, 90);
-      clock.set(Duration.ofSeconds(5).toNanos());
-      progress.update(20, 80);
-      progress.update(30, 70);
-    }
-    assertThat(err.toString(UTF_8).lines()).containsExactly("scanned 20%, 20 of ~100 keys");
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the server-sent events of one watch connection, a whole write at a time. */
-final class EventReader {
+public final class EventReader {
   /**
    * A step of the watch.
    *
@@ -26,14 +26,15 @@ final class EventReader {
    * @param position the revision to resume after
    * @param flowing false if the node ends the stream, or has newer writes that it cannot send yet
    */
-  record Step(List<Event> events, Revision position, boolean flowing) {}
+  public record Step(List<Event> events, Revision position, boolean flowing) {}
 
   /** A comment is a field without a name. */
   private static final String COMMENT = "";
 
   private final BufferedReader lines;
 
-  EventReader(InputStream body) {
+  /** Reads the body of a watch's response. */
+  public EventReader(InputStream body) {
     this.lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
   }
 
@@ -41,7 +42,7 @@ final class EventReader {
    * The next step. When the stream ends, any part of a batch is dropped: a resumed watch gets all
    * of it.
    */
-  Step next() throws IOException {
+  public Step next() throws IOException {
     List<Event> events = new ArrayList<>();
     while (true) {
       Map<String, String> fields = readFields();

@@ -21,7 +21,8 @@ public final class OwnerOnly {
     return FileChannel.open(file, Set.of(options), attributes(file, "rw-------"));
   }
 
-  static void createDirectory(Path directory) throws IOException {
+  /** Creates a directory and its parents. One that exists keeps its permissions. */
+  public static void createDirectory(Path directory) throws IOException {
     Files.createDirectories(directory, attributes(directory, "rwx------"));
   }
 

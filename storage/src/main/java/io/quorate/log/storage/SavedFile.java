@@ -18,11 +18,16 @@ public final class SavedFile {
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
-      Path directory = file.toRealPath().getParent();
-      // Only a user who may read a directory can fsync it.
-      if (directory != null && Files.isReadable(directory)) {
-        DirectoryFsync.fsync(directory);
-      }
+      fsyncParent(file);
+    }
+  }
+
+  /** Fsyncs the directory that holds a file or a directory, following links. */
+  public static void fsyncParent(Path path) throws IOException {
+    Path directory = path.toRealPath().getParent();
+    // Only a user who may read a directory can fsync it.
+    if (directory != null && Files.isReadable(directory)) {
+      DirectoryFsync.fsync(directory);
     }
   }
 

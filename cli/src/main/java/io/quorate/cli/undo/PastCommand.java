@@ -1,0 +1,50 @@
+package io.quorate.cli.undo;
+
+import io.quorate.backup.cluster.Cluster;
+import io.quorate.backup.past.Timeline;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
+import io.quorate.command.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A command that reads the past from a backup, from the nodes, or from both. */
+abstract class PastCommand extends ClientCommand {
+  private static final int LAST_ASCII = 127;
+
+  @Option(
+      names = "--from",
+      paramLabel = "PATH",
+      description =
+          "the folder of backup --follow, or a backup file (default: only the writes that the"
+              + " nodes still have)")
+  private @Nullable Path from;
+
+  final boolean hasBackup() {
+    return from != null;
+  }
+
+  /** The backup, with a warning for each of its files that is missing or damaged. */
+  final Timeline openBackup(Terminal terminal) throws CommandException {
+    Timeline timeline = from == null ? Timeline.EMPTY : Timeline.open("--from", from);
+    timeline.problems().forEach(line -> terminal.err().println("warning: " + line));
+    return timeline;
+  }
+
+  final Cluster connect(Terminal terminal) throws CommandException {
+    return new Cluster(cluster.urls(terminal), credentials(terminal), timeout());
+  }
+
+  final void print(Terminal terminal, String text, Terminal.Fields fields) throws IOException {
+    // JSON permits raw control characters beyond ASCII, which some terminals obey.
+    json.print(terminal, text, out -> fields.write(out.setHighestNonEscapedChar(LAST_ASCII)));
+  }
+
+  /** Prints a line on standard error, in its place among those on standard output. */
+  static void note(Terminal terminal, String line) throws IOException {
+    terminal.out().flush();
+    terminal.err().println(line);
+  }
+}

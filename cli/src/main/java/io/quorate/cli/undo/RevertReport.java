@@ -1,0 +1,126 @@
+package io.quorate.cli.undo;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.cli.Formats;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Progress;
+import io.quorate.command.Terminal;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Prints a line for each key of a revert, and counts the outcomes. */
+final class RevertReport {
+  private static final int EXCERPT_CHARS = 60;
+
+  interface Printer {
+    void print(String text, Terminal.Fields fields) throws IOException;
+  }
+
+  private final Printer printer;
+  private final Progress progress;
+  private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+
+  RevertReport(Printer printer, Progress progress) {
+    this.printer = printer;
+    this.progress = progress;
+  }
+
+  void add(Change change) throws IOException {
+    add(change.key(), change.outcome(), change.target());
+  }
+
+  void add(Key key, Outcome outcome) throws IOException {
+    add(key, outcome, null);
+  }
+
+  private void add(Key key, Outcome outcome, @Nullable Mutation target) throws IOException {
+    counts.merge(outcome, 1L, Long::sum);
+    if (!outcome.isListed()) {
+      return;
+    }
+    byte[] value = target == null ? null : target.value();
+    progress.erase();
+    printer.print(
+        outcome.action()
+            + "\t"
+            + Formats.visible(key.toString())
+            + (value == null ? "" : "\t" + excerpt(value)),
+        out -> {
+          out.writeStringField("action", outcome.action());
+          if (target == null) {
+            out.writeStringField("key", key.toString());
+          } else {
+            MutationFields.write(out, target);
+          }
+        });
+  }
+
+  private static String excerpt(byte[] value) {
+    String text = Formats.visible(value);
+    if (text.codePointCount(0, text.length()) <= EXCERPT_CHARS) {
+      return text;
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s... (%d bytes)",
+        text.substring(0, text.offsetByCodePoints(0, EXCERPT_CHARS)),
+        value.length);
+  }
+
+  /** Makes way for the summary. */
+  void finish() {
+    progress.erase();
+  }
+
+  long count(Outcome outcome) {
+    return counts.getOrDefault(outcome, 0L);
+  }
+
+  long changes() {
+    return count(Outcome.CREATE) + count(Outcome.OVERWRITE) + count(Outcome.DELETE);
+  }
+
+  /** The exit status of a revert that has written all that it could. */
+  int status() {
+    if (count(Outcome.CONFLICT) > 0) {
+      return ExitStatus.CONDITION_FAILED;
+    }
+    return count(Outcome.UNKNOWN) > 0 ? ExitStatus.NOT_FOUND : ExitStatus.OK;
+  }
+
+  String summary(boolean applied) {
+    var text = new StringJoiner("\n");
+    text.add(
+        String.format(
+            Locale.ROOT,
+            "%s %s: %d created, %d overwritten, %d deleted",
+            applied ? "changed" : "would change",
+            keys(changes()),
+            count(Outcome.CREATE),
+            count(Outcome.OVERWRITE),
+            count(Outcome.DELETE)));
+    counts.forEach(
+        (outcome, count) -> {
+          if (!outcome.reason().isEmpty()) {
+            text.add((applied ? "skipped " : "would skip ") + keys(count) + " " + outcome.reason());
+          }
+        });
+    return text.toString();
+  }
+
+  void writeCounts(JsonGenerator out) throws IOException {
+    for (Outcome outcome : Outcome.values()) {
+      out.writeNumberField(outcome.field(), count(outcome));
+    }
+  }
+
+  private static String keys(long count) {
+    return count + (count == 1 ? " key" : " keys");
+  }
+}

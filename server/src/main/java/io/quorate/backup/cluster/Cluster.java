@@ -1,0 +1,209 @@
+package io.quorate.backup.cluster;
+
+import io.quorate.backup.folder.Lineage;
+import io.quorate.backup.folder.Mark;
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Transport;
+import io.quorate.command.Advice;
+import io.quorate.core.data.Revision;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The requests with which a backup reads a cluster. Nodes of release 1.4 serve all. Thread-safe.
+ */
+public final class Cluster implements AutoCloseable {
+
+  /** The pause between two attempts. */
+  public static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  /** Makes a follower forward a request that it could serve itself. */
+  private static final String FROM_LEADER = "?leader=true&timeout=1s";
+
+  private static final String HEARTBEAT = "100ms";
+
+  /** A frozen node is left after this time, about when the others have replaced it. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(1);
+
+  private final Transport transport;
+  private final Router router;
+  private final Duration timeout;
+
+  public Cluster(List<NodeUrl> nodes, Credentials credentials, Duration timeout) {
+    this.transport = new Transport(credentials);
+    this.router = new Router(transport, nodes);
+    this.timeout = timeout;
+  }
+
+  /** Searches once for a leader that serves. */
+  public LeaderStatus findLeader() throws ClusterException, InterruptedException {
+    LeaderSearch.Result found = router.search(timeout);
+    NodeReport best = found.best();
+    if (best == null) {
+      throw new ClusterException(
+          found.describe() + Advice.on(found.diagnosis()), found.permanent());
+    }
+    return status(best);
+  }
+
+  /** As {@link #findLeader}, but waits for an election until the timeout. */
+  public LeaderStatus awaitLeader() throws ClusterException, InterruptedException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      try {
+        return findLeader();
+      } catch (ClusterException failed) {
+        if (failed.isRefusal() || System.nanoTime() - deadlineNanos >= 0) {
+          throw failed;
+        }
+        Thread.sleep(RETRY_PAUSE.toMillis());
+      }
+    }
+  }
+
+  /** Requests the leader's status through this node. */
+  public LeaderStatus status(NodeReport contact) throws ClusterException {
+    NodeUrl node = contact.url();
+    long sentMillis = System.currentTimeMillis();
+    Response response;
+    try {
+      response = transport.send(node, Request.get("/v1/status" + FROM_LEADER), timeout);
+    } catch (IOException failed) {
+      throw ClusterException.of(node, failed);
+    }
+    // Rounded up, so that a mark never claims a write too early.
+    long receivedMillis = System.currentTimeMillis() + 1;
+    JsonObject status = response.json();
+    if (response.status() != 200 || !status.has("confirmed_version")) {
+      throw ClusterException.of(node, response);
+    }
+    if (!new NodeReport(node, response, status).isServingLeader()) {
+      throw new ClusterException(node + " knows of no leader that serves");
+    }
+    return new LeaderStatus(
+        contact,
+        status.getString("cluster_id", ""),
+        status.getString("incarnation", ""),
+        status.getLong("epoch", 0),
+        new Mark(status.getLong("confirmed_version", 0), sentMillis, receivedMillis));
+  }
+
+  /** Begins to download the leader's snapshot. */
+  public StreamedResponse snapshot(LeaderStatus leader) throws ClusterException {
+    NodeUrl node = leader.contact().url();
+    try {
+      StreamedResponse stream =
+          transport.stream(node, Request.get("/v1/snapshot" + FROM_LEADER), timeout);
+      if (!isSuccess(stream, "application/octet-stream")) {
+        throw ClusterException.of(node, errorOf(stream));
+      }
+      return stream;
+    } catch (IOException failed) {
+      throw ClusterException.of(node, failed);
+    }
+  }
+
+  /** This leader's lineage, which only the head of a snapshot has. */
+  public Lineage lineage(LeaderStatus leader) throws ClusterException {
+    NodeUrl node = leader.contact().url();
+    try (StreamedResponse snapshot = snapshot(leader)) {
+      SnapshotFile.Head head =
+          SnapshotFile.readHead("the snapshot of " + node, Channels.newChannel(snapshot.body()));
+      Lineage lineage = Lineage.of(head.state().epochState());
+      if (lineage.current().epoch() != leader.epoch()) {
+        throw new ClusterException("the leader has just changed; try again");
+      }
+      return lineage;
+    } catch (CorruptionException damaged) {
+      throw new ClusterException(String.valueOf(damaged.getMessage()));
+    } catch (IOException failed) {
+      throw ClusterException.of(node, failed);
+    }
+  }
+
+  /**
+   * Opens a watch at the leader's contact, or else at a follower whose history is longer. Such a
+   * follower has at least one more write, but may never get the latest ones.
+   */
+  public WriteStream watch(LeaderStatus leader, Revision after, Selection keys)
+      throws ClusterException, WritesGoneException, InterruptedException {
+    WritesGoneException gone;
+    try {
+      return watch(leader.contact().url(), after, keys);
+    } catch (WritesGoneException atContact) {
+      gone = atContact;
+    }
+    for (NodeReport follower : router.followersOf(leader.contact())) {
+      JsonObject status = follower.status();
+      long delivers =
+          Math.min(status.getLong("confirmed_version", 0), status.getLong("applied_version", 0));
+      if (status.getLong("epoch", 0) == leader.epoch() && delivers > after.version()) {
+        try {
+          return watch(follower.url(), after, keys);
+        } catch (WritesGoneException atFollower) {
+          gone = atFollower.start().version() < gone.start().version() ? atFollower : gone;
+        } catch (ClusterException unavailable) {
+          // To wait for this follower would only lengthen the gap.
+        }
+      }
+    }
+    throw gone;
+  }
+
+  private WriteStream watch(NodeUrl node, Revision after, Selection keys)
+      throws ClusterException, WritesGoneException {
+    Request request =
+        Request.get("/v1/watch?heartbeat=" + HEARTBEAT + "&after=" + after)
+            .withParameter(keys.exact() ? "key" : "prefix", keys.prefix().toString());
+    Response error;
+    try {
+      StreamedResponse stream = transport.stream(node, request, timeout, MAX_SILENCE);
+      if (isSuccess(stream, "text/event-stream")) {
+        return new WriteStream(node, stream);
+      }
+      error = errorOf(stream);
+    } catch (IOException failed) {
+      throw ClusterException.of(node, failed);
+    }
+    Revision oldest = Revision.parse(error.json().getString("oldest", "")).orElse(null);
+    if (error.status() != 410 || oldest == null) {
+      throw ClusterException.of(node, error);
+    }
+    Revision start = new Revision(oldest.epoch(), oldest.version() - 1);
+    if (start.version() == after.version() && start.epoch() > after.epoch()) {
+      // The node's history begins with the same state, under the name of a later epoch.
+      return watch(node, start, keys);
+    }
+    throw new WritesGoneException(start);
+  }
+
+  private static boolean isSuccess(StreamedResponse stream, String contentType) {
+    return stream.head().status() == 200
+        && stream.head().header("Content-Type").startsWith(contentType);
+  }
+
+  /** Closes the stream. A foreign body with status 200 is not read, because it may be endless. */
+  private static Response errorOf(StreamedResponse stream) throws IOException {
+    try (stream) {
+      return stream.head().status() == 200 ? stream.head() : stream.readAll();
+    }
+  }
+
+  /** Also ends the requests in progress. */
+  @Override
+  public void close() {
+    transport.abort();
+  }
+}

@@ -1,0 +1,26 @@
+package io.quorate.backup.cluster;
+
+import io.quorate.backup.folder.Mark;
+import io.quorate.client.cluster.NodeReport;
+import io.quorate.core.data.Revision;
+
+/**
+ * The status of a leader that holds its read lease.
+ *
+ * @param contact the node that was asked: the leader, or a follower that has forwarded the request
+ * @param clusterId empty until the nodes have agreed on one
+ */
+public record LeaderStatus(
+    NodeReport contact, String clusterId, String incarnation, long epoch, Mark mark) {
+
+  /** All writes through this revision are confirmed. */
+  public Revision confirmed() {
+    return new Revision(epoch, mark.version());
+  }
+
+  public boolean isSameLeadership(LeaderStatus other) {
+    return clusterId.equals(other.clusterId)
+        && incarnation.equals(other.incarnation)
+        && epoch == other.epoch;
+  }
+}

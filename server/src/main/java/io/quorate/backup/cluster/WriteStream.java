@@ -1,0 +1,86 @@
+package io.quorate.backup.cluster;
+
+import io.quorate.client.Event;
+import io.quorate.client.KeyValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.watch.EventReader;
+import io.quorate.core.data.Attributes;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A watch on one connection. Unlike the client's watches, it never resumes by itself, because its
+ * reader has to check first that the next node continues the same history.
+ */
+public final class WriteStream implements AutoCloseable {
+
+  /**
+   * A whole write, or a heartbeat without mutations.
+   *
+   * @param position all selected writes through this revision have been delivered
+   */
+  public record Step(List<Mutation> write, Revision position) {}
+
+  private final NodeUrl node;
+  private final StreamedResponse response;
+  private final EventReader events;
+
+  WriteStream(NodeUrl node, StreamedResponse response) {
+    this.node = node;
+    this.response = response;
+    this.events = new EventReader(response.body());
+  }
+
+  public NodeUrl node() {
+    return node;
+  }
+
+  /** Waits for the next step. Fails when the stream ends. */
+  public Step next() throws ClusterException {
+    EventReader.Step step;
+    try {
+      step = events.next();
+    } catch (IOException ended) {
+      throw ClusterException.of(node, ended);
+    }
+    List<Mutation> write = new ArrayList<>(step.events().size());
+    for (Event event : step.events()) {
+      write.add(toMutation(event, step.events().size() - write.size() - 1));
+    }
+    return new Step(write, new Revision(step.position().epoch(), step.position().version()));
+  }
+
+  private static Mutation toMutation(Event event, int mutationsAfter) {
+    KeyValue entry = event.entry();
+    var attributes =
+        new Attributes(
+            /* required= */ 0,
+            entry.expiresAt().map(Instant::toEpochMilli).orElse(0L),
+            event.type() == Event.Type.EXPIRE,
+            mutationsAfter,
+            /* receipt= */ null,
+            /* receiptOnly= */ false,
+            entry.lease().map(Key::of).orElse(null),
+            entry.grace().map(Duration::toMillis).orElse(0L),
+            /* listed= */ false);
+    return new Mutation(
+        Key.of(entry.key()),
+        event.type() == Event.Type.PUT ? entry.value() : null,
+        entry.revision().epoch(),
+        entry.revision().version(),
+        attributes);
+  }
+
+  /** Any thread may call this, to end a blocked {@link #next}. */
+  @Override
+  public void close() {
+    response.close();
+  }
+}

@@ -1,0 +1,112 @@
+package io.quorate.backup.folder;
+
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import io.quorate.log.record.GrowableBuffer;
+import io.quorate.log.storage.Checksum;
+import io.quorate.log.storage.OwnerOnly;
+import io.quorate.log.storage.SavedFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/** Creates one file of writes, and appends blocks to it. One thread at a time. */
+public final class BlockWriter implements Closeable {
+
+  /** A block is full at this size, but holds at least one write of any size. */
+  private static final int BLOCK_BYTES = 1 << 20;
+
+  private final Path path;
+  private final FileHeader header;
+  private final FileChannel out;
+  private final GrowableBuffer pending = new GrowableBuffer(16 << 10);
+
+  /** All bytes before this offset are fsynced. */
+  private long bytes;
+
+  private BlockWriter(Path path, FileHeader header, long bytes) throws IOException {
+    this.path = path;
+    this.header = header;
+    this.bytes = bytes;
+    this.out = FileChannel.open(path, StandardOpenOption.WRITE);
+  }
+
+  /** The file gets its name only once its header is fsynced. */
+  public static BlockWriter create(Path folder, FileHeader header) throws IOException {
+    Path unfinished = folder.resolve(FileNames.UNFINISHED_WRITES);
+    ByteBuffer encoded = header.encode();
+    Files.deleteIfExists(unfinished);
+    try (FileChannel out =
+        OwnerOnly.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      write(out, encoded, 0);
+      out.force(true);
+    }
+    Path path = folder.resolve(FileNames.writes(header.number()));
+    Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+    SavedFile.fsync(path);
+    return new BlockWriter(path, header, encoded.limit());
+  }
+
+  /** Removes the torn block that a crash may have left, and fsyncs the others. */
+  public static void finish(WritesFile file) throws IOException {
+    try (FileChannel out = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
+      out.truncate(file.end()).force(true);
+    }
+  }
+
+  public FileHeader header() {
+    return header;
+  }
+
+  /** The size of the file. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Adds the mutations of one write to the next block, and returns whether that is full. */
+  public boolean add(List<Mutation> write) {
+    for (Mutation mutation : write) {
+      pending.mutation(mutation);
+    }
+    return pending.size() >= BLOCK_BYTES;
+  }
+
+  /** Writes and fsyncs a block. After a failure, this writer must be closed. */
+  public void flush(Revision position, Mark mark) throws IOException {
+    ByteBuffer writes = pending.written();
+    var block =
+        new Block(bytes, writes.limit(), position, mark, Checksum.of(writes, 0, writes.limit()));
+    try {
+      write(out, block.encode(header), bytes);
+      write(out, writes, bytes + Block.HEADER_BYTES);
+      out.force(false);
+    } catch (IOException failed) {
+      // After a failed fsync, the page cache can show a block that the disk never gets.
+      out.truncate(bytes);
+      throw failed;
+    }
+    bytes = block.end();
+    pending.clear(2 * BLOCK_BYTES);
+    if (!Files.exists(path)) {
+      throw new NoSuchFileException(path.toString());
+    }
+  }
+
+  private static void write(FileChannel out, ByteBuffer buffer, long offset) throws IOException {
+    while (buffer.hasRemaining()) {
+      out.write(buffer, offset + buffer.position());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    out.close();
+  }
+}

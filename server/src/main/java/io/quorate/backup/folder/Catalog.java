@@ -1,0 +1,186 @@
+package io.quorate.backup.folder;
+
+import io.quorate.command.CommandException;
+import io.quorate.log.storage.FileFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a backup folder holds, as the headers of its files and the last file of each run show it.
+ * The folder may be in use, or be a copy that was made while it was.
+ *
+ * @param runs oldest first. A missing or damaged file divides a run in two
+ * @param problems one line for each such file that has not expired
+ * @param lastNumber of the newest file of writes, intact or not; 0 if there is none
+ * @param lastDamage why the last run cannot be continued; empty if it can
+ */
+public record Catalog(
+    Path folder,
+    List<RecordedRun> runs,
+    List<String> problems,
+    long lastNumber,
+    String lastDamage) {
+
+  /**
+   * Reads the folder.
+   *
+   * @throws CommandException if it cannot be listed, or has a later format
+   */
+  public static Catalog read(Path folder) throws CommandException {
+    try {
+      return new Builder(folder, FileNames.list(folder)).build();
+    } catch (IOException failed) {
+      throw CommandException.failed(folder + " cannot be read: " + FileFailure.describe(failed));
+    }
+  }
+
+  public @Nullable RecordedRun lastRun() {
+    return runs.isEmpty() ? null : runs.get(runs.size() - 1);
+  }
+
+  /** Files with lower numbers have expired. */
+  public long keptFrom() {
+    RecordedRun last = lastRun();
+    return last == null ? 1 : last.lastFile().header().keptFrom();
+  }
+
+  private static final class Builder {
+
+    /** A problem that matters as long as the file with this number has not expired. */
+    private record Problem(long number, String line) {}
+
+    private final Path folder;
+    private final List<Path> listed;
+    private final Set<Path> present;
+    private final List<RecordedRun> runs = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    /** The files of the current run. */
+    private final List<WritesFile> files = new ArrayList<>();
+
+    /** Why the current run, or else the next one, does not continue the one before it. */
+    private String gap = "";
+
+    /** Of the last file of writes that was seen. */
+    private long number;
+
+    Builder(Path folder, List<Path> listed) {
+      this.folder = folder;
+      this.listed = listed;
+      this.present = new HashSet<>(listed);
+    }
+
+    Catalog build() throws CommandException {
+      for (Path path : listed) {
+        if (FileNames.hasWrites(path)) {
+          add(path);
+        }
+      }
+      if (!files.isEmpty()) {
+        endRun(/* newest= */ true);
+      }
+      long keptFrom = new Catalog(folder, runs, List.of(), number, gap).keptFrom();
+      List<String> lines = new ArrayList<>();
+      long oldest =
+          listed.stream().filter(FileNames::hasWrites).mapToLong(FileNames::number).min().orElse(0);
+      if (keptFrom < oldest) {
+        lines.add(missing(keptFrom, oldest - 1));
+      }
+      problems.stream()
+          .filter(each -> each.number() >= keptFrom)
+          .map(Problem::line)
+          .forEach(lines::add);
+      return new Catalog(folder, List.copyOf(runs), List.copyOf(lines), number, gap);
+    }
+
+    private void add(Path path) throws CommandException {
+      long expected = number + 1;
+      number = FileNames.number(path);
+      if (expected > 1 && number > expected) {
+        interrupt(number - 1, missing(expected, number - 1));
+      }
+      WritesFile file;
+      try {
+        file = WritesFile.open(path);
+      } catch (DamagedFileException damaged) {
+        interrupt(number, damaged.line());
+        return;
+      }
+      if (!files.isEmpty()) {
+        checkLink(files.get(files.size() - 1), file);
+      }
+      String recordedGap = file.header().previous().gap();
+      if (!recordedGap.isEmpty()) {
+        endRun(/* newest= */ false);
+        gap = gap.isEmpty() ? recordedGap : gap;
+      }
+      files.add(file);
+    }
+
+    private void checkLink(WritesFile previous, WritesFile file) {
+      FileHeader.Previous expected = file.header().previous();
+      if (expected.gap().isEmpty()
+          && previous.header().origin().run() != file.header().origin().run()) {
+        interrupt(
+            number - 1, previous.path() + " and " + file.path() + " belong to different backups");
+      } else if (previous.end() != expected.bytes()) {
+        interrupt(
+            number - 1,
+            previous.path() + " has " + previous.end() + " bytes instead of " + expected.bytes());
+      }
+    }
+
+    private String missing(long first, long last) {
+      Path path = folder.resolve(FileNames.writes(first));
+      return first == last
+          ? path + " is missing"
+          : path + " to " + FileNames.writes(last) + " are missing";
+    }
+
+    /** Ends the current run, because of a problem with the file that has this number. */
+    private void interrupt(long damaged, String line) {
+      endRun(/* newest= */ false);
+      problems.add(new Problem(damaged, line));
+      gap = line;
+    }
+
+    /** Only the newest file of a folder may end in a torn block. */
+    private void endRun(boolean newest) {
+      if (files.isEmpty()) {
+        return;
+      }
+      WritesFile last = files.remove(files.size() - 1);
+      Tail tail = Tail.of(last);
+      files.add(last.endingAt(tail.offset()));
+      runs.add(new RecordedRun(gap, List.copyOf(files), bases(), tail.position(), tail.mark()));
+      files.clear();
+      gap = newest && tail.torn() ? "" : tail.damage();
+      if (!gap.isEmpty()) {
+        problems.add(new Problem(last.header().number(), gap));
+      }
+    }
+
+    private List<BaseFile> bases() {
+      List<BaseFile> bases = new ArrayList<>();
+      for (WritesFile file : files) {
+        FileHeader header = file.header();
+        FileHeader.Base base = header.base();
+        if (base == null) {
+          continue;
+        }
+        Path path = folder.resolve(FileNames.base(header.number()));
+        if (!present.contains(path)) {
+          problems.add(new Problem(header.number(), path + " is missing"));
+        } else if (files.get(0).header().after().version() <= base.revision().version()) {
+          bases.add(new BaseFile(path, base, header.mark().receivedMillis()));
+        }
+      }
+      return List.copyOf(bases);
+    }
+  }
+}

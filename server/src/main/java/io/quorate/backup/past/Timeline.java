@@ -1,0 +1,171 @@
+package io.quorate.backup.past;
+
+import io.quorate.backup.cluster.Cluster;
+import io.quorate.backup.cluster.ClusterException;
+import io.quorate.backup.cluster.LeaderStatus;
+import io.quorate.backup.cluster.Selection;
+import io.quorate.backup.folder.BaseFile;
+import io.quorate.backup.folder.Catalog;
+import io.quorate.backup.folder.DamagedFileException;
+import io.quorate.backup.folder.FileNames;
+import io.quorate.backup.folder.Lineage;
+import io.quorate.backup.folder.RecordedRun;
+import io.quorate.command.CommandException;
+import io.quorate.core.data.Revision;
+import io.quorate.core.state.StateHead;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** All that is known of a cluster's past: runs of writes, with gaps between them. Immutable. */
+public final class Timeline {
+
+  /** Nothing is known without a backup, until the nodes are asked. */
+  public static final Timeline EMPTY = new Timeline(List.of(), List.of(), null);
+
+  /**
+   * Where a backup ends.
+   *
+   * @param clusterId empty for an ordinary backup, which names no cluster
+   * @param version the backup has writes through this version
+   * @param completeThrough the backup lacks none through this revision
+   */
+  private record End(
+      Path source, String clusterId, Lineage lineage, long version, Revision completeThrough) {}
+
+  private final List<Run> runs;
+  private final List<String> problems;
+  private final @Nullable End end;
+
+  private Timeline(List<Run> runs, List<String> problems, @Nullable End end) {
+    this.runs = runs;
+    this.problems = problems;
+    this.end = end;
+  }
+
+  /**
+   * Opens the folder of a continuous backup, or an ordinary backup.
+   *
+   * @param flag names the path in an error
+   */
+  public static Timeline open(String flag, Path source) throws CommandException {
+    if (Files.isRegularFile(source)) {
+      return ofFile(source);
+    }
+    if (Files.isDirectory(source) && !Files.isReadable(source)) {
+      throw CommandException.failed("no permission for " + source + "; run this as its owner");
+    }
+    if (!FileNames.isBackupFolder(source)) {
+      throw CommandException.flag(
+          flag, source.toString(), "the folder of backup --follow, or a backup file");
+    }
+    return of(Catalog.read(source));
+  }
+
+  static Timeline of(Catalog catalog) throws CommandException {
+    RecordedRun last = catalog.lastRun();
+    if (last == null) {
+      throw CommandException.failed(
+          catalog.problems().isEmpty()
+              ? catalog.folder() + " has no writes yet; check that its backup reaches the cluster"
+              : catalog.problems().get(0));
+    }
+    return new Timeline(
+        catalog.runs().stream().map(Run::of).toList(),
+        catalog.problems(),
+        new End(
+            catalog.folder(),
+            last.origin().clusterId(),
+            last.origin().lineage(),
+            last.end().version(),
+            last.end()));
+  }
+
+  private static Timeline ofFile(Path file) throws CommandException {
+    try {
+      StateHead head = BaseFile.headOf(file).state();
+      var base = new BaseFile(file, BaseFile.describe(file, 0), 0);
+      Lineage lineage = Lineage.of(head.epochState());
+      // A node without a leader sends what it has, which can lack some of its last writes.
+      Revision complete = lineage.revisionAt(Math.min(head.appliedVersion(), head.lastVersion()));
+      return new Timeline(
+          List.of(Run.of(base)),
+          List.of(),
+          new End(file, "", lineage, head.lastVersion(), complete));
+    } catch (DamagedFileException damaged) {
+      throw CommandException.failed(damaged.line());
+    }
+  }
+
+  /** Oldest first. */
+  public List<Run> runs() {
+    return runs;
+  }
+
+  /** One line for each file that is known to be missing or damaged. */
+  public List<String> problems() {
+    return problems;
+  }
+
+  /** Whether the backup is a folder, which needs no cluster to be of use. */
+  public boolean hasFolder() {
+    return runs.stream().anyMatch(run -> run.recorded() != null);
+  }
+
+  public Run lastRun() {
+    return runs.get(runs.size() - 1);
+  }
+
+  /**
+   * Adds the writes of these keys that the nodes still have. The last run then ends at the
+   * cluster's confirmed version.
+   *
+   * @throws CommandException if the backup is of another cluster
+   */
+  public Timeline continuedBy(Cluster cluster, Selection keys)
+      throws ClusterException, CommandException, InterruptedException {
+    LeaderStatus leader = cluster.awaitLeader();
+    boolean sameHistory = end != null && isInHistory(end, cluster, leader);
+    Revision after = end != null && sameHistory ? end.completeThrough() : Revision.NONE;
+    NodeWrites nodes = NodeWrites.find(cluster, leader, keys, after);
+    List<Run> all = new ArrayList<>(runs);
+    if (sameHistory && nodes.isContinuing()) {
+      all.set(all.size() - 1, lastRun().continuedBy(nodes));
+    } else {
+      String gap =
+          sameHistory
+              ? "the nodes no longer have the writes after the backup"
+              : "the cluster may lack some of the backup's last writes";
+      all.add(Run.of(nodes, gap));
+    }
+    return new Timeline(List.copyOf(all), problems, end);
+  }
+
+  /** Whether the cluster has had every write of the backup. */
+  private static boolean isInHistory(End end, Cluster cluster, LeaderStatus leader)
+      throws ClusterException, CommandException {
+    boolean sameCluster = !end.clusterId().isEmpty() && end.clusterId().equals(leader.clusterId());
+    if (sameCluster && end.lineage().current().epoch() == leader.epoch()) {
+      return true;
+    }
+    Lineage lineage;
+    try {
+      lineage = cluster.lineage(leader);
+    } catch (ClusterException failed) {
+      if (sameCluster) {
+        return false; // a caller without the role admin can still use the folder
+      }
+      throw CommandException.failed(
+          "cannot check that " + end.source() + " is a backup of this cluster: " + failed.line());
+    }
+    if (!sameCluster && !lineage.isRelatedTo(end.lineage())) {
+      throw CommandException.failed(
+          end.source()
+              + " is a backup of another cluster, or more than 32 leaderships old; check the URL,"
+              + " or copy its keys with export --from and import");
+    }
+    return lineage.continues(end.lineage(), end.version());
+  }
+}
