@@ -60,7 +60,15 @@ final class UsageTest {
         "holder | KEY",
         "events --since 10 | its unit",
         "events --key config/a | without a flag",
-        "backup missing/file | directory"
+        "backup missing/file | directory",
+        "backup file --keep 7d | --follow",
+        "backup folder --follow --keep 7 | such as 12h",
+        "backup - --follow | a folder",
+        "revert config/ | --at",
+        "revert  --at 1.1 | --all-keys",
+        "revert config/ --at noon | a revision such as",
+        "history k --from missing | a backup file",
+        "restore - --at 1.1 --data-dir new | only one moment"
       })
   void mistakeGetsOneLineAndStatusTwo(String line, String cause) throws IOException {
     assertThat(run(line)).isEqualTo(ExitStatus.BAD_USAGE);

@@ -99,7 +99,7 @@ final class CommandTreeTest {
     assertThat(spec.optionsMap())
         .containsKeys("--ca", "--cert", "--key", "--token-file", "--timeout", "--json");
     assertThat(spec.optionsMap().containsKey("--w"))
-        .isEqualTo(name.matches("put|delete|incr|batch|import|lock|drive|sweep"));
+        .isEqualTo(name.matches("put|delete|incr|batch|import|revert|lock|drive|sweep"));
   }
 
   @ParameterizedTest

@@ -257,6 +257,7 @@ final class RevertCommand extends PastCommand {
     Set<String> omitted = new HashSet<>(PER_RUN);
     omitted.addAll(List.of("--from", "--exact", "--only-missing", "--all-keys", "--expiring"));
     List<String> options = ShellWords.optionsExcept(spec.commandLine().getParseResult(), omitted);
+    options.addAll(List.of("--format", "quorate"));
     return ShellWords.command(terminal.program(), "import", file.path().toString(), options);
   }
 

@@ -29,7 +29,7 @@ public record Catalog(
   /**
    * Reads the folder.
    *
-   * @throws CommandException if it cannot be listed, or has a later format
+   * @throws CommandException if it cannot be listed, has a later format, or mixes two backups
    */
   public static Catalog read(Path folder) throws CommandException {
     try {
@@ -122,13 +122,18 @@ public record Catalog(
       files.add(file);
     }
 
-    private void checkLink(WritesFile previous, WritesFile file) {
+    private void checkLink(WritesFile previous, WritesFile file) throws CommandException {
       FileHeader.Previous expected = file.header().previous();
       if (expected.gap().isEmpty()
           && previous.header().origin().run() != file.header().origin().run()) {
-        interrupt(
-            number - 1, previous.path() + " and " + file.path() + " belong to different backups");
-      } else if (previous.end() != expected.bytes()) {
+        // Nothing tells which of the two backups the user means.
+        throw CommandException.failed(
+            previous.path()
+                + " and "
+                + file.path()
+                + " belong to different backups; copy each backup into a folder of its own");
+      }
+      if (previous.end() != expected.bytes()) {
         interrupt(
             number - 1,
             previous.path() + " has " + previous.end() + " bytes instead of " + expected.bytes());

@@ -34,7 +34,7 @@ public final class MomentParser {
       Pattern.compile(
           "(?:(?<date>\\d{4}[-/]\\d\\d?[-/]\\d\\d?|today|yesterday)[T _])?"
               + "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?"
-              + "(?: ?(?<half>am|pm))? ?(?<zone>[-+A-Z].*)?",
+              + "(?: ?(?<half>am|pm)\\b)? ?(?<zone>[-+A-Z].*)?",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern OFFSET = Pattern.compile("Z|UTC|GMT|[-+]\\d\\d(:?\\d\\d)?");

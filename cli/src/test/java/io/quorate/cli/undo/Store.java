@@ -1,0 +1,99 @@
+package io.quorate.cli.undo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.KeyValue;
+import io.quorate.client.QuorateClient;
+import io.quorate.command.CommandRunner;
+import io.quorate.command.LoopbackPort;
+import io.quorate.command.Terminal;
+import io.quorate.node.EmbeddedNode;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A node in this process, with a client and the commands. */
+final class Store implements AutoCloseable {
+
+  record Run(int status, String out, String err) {
+
+    /** The words of the command that the last line offers, without the program. */
+    String[] offered() {
+      List<String> lines = out.lines().toList();
+      String last = lines.get(lines.size() - 1);
+      return last.substring(last.indexOf(": quorate ") + ": quorate ".length()).split(" ", -1);
+    }
+  }
+
+  private static final int HISTORY_BYTES = 256 << 10;
+
+  private final String url;
+  private final Path temporary;
+  private final EmbeddedNode node;
+  private final QuorateClient client;
+
+  Store(Path temporary) {
+    int port = LoopbackPort.next();
+    this.url = "http://127.0.0.1:" + port;
+    this.temporary = temporary;
+    this.node =
+        EmbeddedNode.start(
+            Map.of(
+                "ROLE",
+                "leader",
+                "BIND_ADDRESS",
+                "127.0.0.1",
+                "PORT",
+                Integer.toString(port),
+                "BACKLOG_BYTES",
+                Integer.toString(HISTORY_BYTES)));
+    this.client = QuorateClient.connect(url);
+  }
+
+  QuorateClient client() {
+    return client;
+  }
+
+  /** Returns the write's revision. */
+  String put(String key, String value) {
+    return client.put(key, value).revision().toString();
+  }
+
+  /** Pushes all earlier writes out of the node's history. */
+  void forgetHistory() {
+    for (int i = 0; i < 40; i++) {
+      client.put("filler", new byte[HISTORY_BYTES / 16]);
+    }
+  }
+
+  Map<String, String> values(String prefix) {
+    Map<String, String> values = new TreeMap<>();
+    for (KeyValue entry : client.list(prefix)) {
+      values.put(entry.key(), entry.text());
+    }
+    return values;
+  }
+
+  Run run(String... arguments) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var terminal =
+        new Terminal(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, UTF_8),
+            Map.of("QUORATE_URL", url, "TMPDIR", temporary.toString()));
+    int status = CommandRunner.run("help", terminal, arguments);
+    return new Run(status, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    node.kill();
+  }
+}

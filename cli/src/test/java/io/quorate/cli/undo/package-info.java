@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.cli.undo;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.backup.follow;
+
+import org.jspecify.annotations.NullMarked;

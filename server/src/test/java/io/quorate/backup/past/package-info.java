@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.backup.past;
+
+import org.jspecify.annotations.NullMarked;
