@@ -121,7 +121,7 @@ final class ExportCommand extends ClientCommand {
     Moment moment = MomentParser.parse(at);
     var keys = new Selection(Key.of(prefix), /* exact= */ false);
     Timeline timeline = Timeline.open("--from", source);
-    timeline.problems().forEach(line -> terminal.err().println("warning: " + line));
+    timeline.warnOfProblems(terminal);
     try (Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout());
         Progress progress = Progress.on(terminal, "read")) {
       if (!timeline.hasFolder()

@@ -169,7 +169,7 @@ final class RestoreCommand implements Subcommand {
       throws CommandException, IOException, InterruptedException {
     Moment moment = MomentParser.parse(at);
     Timeline timeline = Timeline.open("FILE", file);
-    timeline.problems().forEach(line -> terminal.err().println("warning: " + line));
+    timeline.warnOfProblems(terminal);
     try (Progress progress = Progress.on(terminal, "read")) {
       PastState state = PastState.load(timeline, moment, Selection.ALL, progress);
       terminal.err().println("restoring " + state.description());

@@ -41,7 +41,8 @@ final class VerifyCommand implements Subcommand {
   @Option(
       names = "--max-age",
       paramLabel = "TIME",
-      description = "for a continuous backup: fail if its latest moment is older, such as 1m")
+      description =
+          "for a continuous backup: exit with 4 if its latest moment is older, such as 1m")
   private @Nullable String maxAge;
 
   @Option(
@@ -96,9 +97,7 @@ final class VerifyCommand implements Subcommand {
         check.readAll(progress);
       }
     }
-    if (limit != null) {
-      check.requireMaxAge(limit);
-    }
+    boolean current = limit == null || check.requireMaxAge(limit);
     List<String> problems = check.problems();
     String covered = String.join("\n", check.lines(ZoneId.systemDefault()));
     if (!covered.isEmpty() || json.isSet()) {
@@ -112,7 +111,8 @@ final class VerifyCommand implements Subcommand {
           });
     }
     if (!problems.isEmpty()) {
-      throw CommandException.failed(String.join("; ", problems));
+      throw new CommandException(
+          current ? ExitStatus.FAILED : ExitStatus.CONDITION_FAILED, String.join("; ", problems));
     }
     return ExitStatus.OK;
   }

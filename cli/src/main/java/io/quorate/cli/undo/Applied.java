@@ -5,35 +5,39 @@ import io.quorate.command.Progress;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** Reports a revert's writes, and remembers what it takes to undo them. */
+/** Reports a revert's writes, and remembers the revisions around the last batch. */
 final class Applied implements ChangeWriter.Listener {
+
+  /** Saves the way back. */
+  interface Preparation {
+    void run() throws CommandException, IOException;
+  }
+
   private final RevertReport report;
-  private final @Nullable UndoFile undoFile;
   private final Progress progress;
   private final long total;
+  private final Preparation beforeSeveralBatches;
 
-  private @Nullable Revision before;
+  private Revision before = Revision.NONE;
   private Revision last = Revision.NONE;
 
-  Applied(RevertReport report, @Nullable UndoFile undoFile, Progress progress, long total) {
+  Applied(RevertReport report, Progress progress, long total, Preparation beforeSeveralBatches) {
     this.report = report;
-    this.undoFile = undoFile;
     this.progress = progress;
     this.total = total;
+    this.beforeSeveralBatches = beforeSeveralBatches;
   }
 
   @Override
-  public void onWritten(List<Change> batch, io.quorate.client.Revision written)
-      throws CommandException, IOException {
+  public void onDivided() throws CommandException, IOException {
+    beforeSeveralBatches.run();
+  }
+
+  @Override
+  public void onWritten(List<Change> batch, io.quorate.client.Revision written) throws IOException {
     last = new Revision(written.epoch(), written.version());
-    if (before == null) {
-      before = new Revision(last.epoch(), last.version() - batch.size());
-    }
-    if (undoFile != null) {
-      undoFile.add(batch);
-    }
+    before = new Revision(last.epoch(), last.version() - batch.size());
     for (Change change : batch) {
       report.add(change);
     }
@@ -47,17 +51,8 @@ final class Applied implements ChangeWriter.Listener {
     report.add(change.key(), reason);
   }
 
-  RevertReport report() {
-    return report;
-  }
-
-  /** Null if a revert can undo the changes. */
-  @Nullable UndoFile undoFile() {
-    return undoFile;
-  }
-
-  /** The revision before the first write; null if there was none. */
-  @Nullable Revision before() {
+  /** The revision before the last batch. */
+  Revision before() {
     return before;
   }
 

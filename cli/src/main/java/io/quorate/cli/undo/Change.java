@@ -1,6 +1,5 @@
 package io.quorate.cli.undo;
 
-import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
 import io.quorate.client.Revision;
 import io.quorate.core.data.Key;
@@ -13,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the earlier value; null if the key was absent
  * @param current the key's revision when it was compared; null if it was absent
- * @param replaced the key's entry then, if an undo file needs it; otherwise null
  */
-record Change(
-    Key key, @Nullable Mutation target, @Nullable Revision current, @Nullable KeyValue replaced) {
+record Change(Key key, @Nullable Mutation target, @Nullable Revision current) {
 
   private static final int ITEM_OVERHEAD_BYTES = 40;
 
@@ -31,13 +28,19 @@ record Change(
     return expiresAtMillis() != 0 && expiresAtMillis() <= nowMillis;
   }
 
-  private long expiresAtMillis() {
+  /** Null for a delete. */
+  byte @Nullable [] value() {
+    return target == null ? null : target.value();
+  }
+
+  /** 0 for never. */
+  long expiresAtMillis() {
     return target == null ? 0 : target.attributes().expiresAtMillis();
   }
 
   /** The write, on condition that the key has not changed since it was compared. */
   Operation toOperation(long nowMillis) {
-    byte[] value = target == null ? null : target.value();
+    byte[] value = value();
     Operation write =
         value == null ? Operation.delete(key.toString()) : Operation.put(key.toString(), value);
     if (expiresAtMillis() != 0) {
@@ -48,7 +51,7 @@ record Change(
 
   /** An estimate of the write's size in a request, which is too low rather than too high. */
   int itemBytes() {
-    byte[] value = target == null ? null : target.value();
+    byte[] value = value();
     return ITEM_OVERHEAD_BYTES + key.bytes().length + (value == null ? 0 : value.length);
   }
 }

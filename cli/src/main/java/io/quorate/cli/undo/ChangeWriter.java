@@ -17,8 +17,11 @@ final class ChangeWriter {
   private static final int TOO_LARGE = 413;
 
   interface Listener {
+    /** Called before the first write if the changes take several batches, and perhaps again. */
+    void onDivided() throws CommandException, IOException;
+
     /** These changes were applied atomically, the last one with this revision. */
-    void onWritten(List<Change> batch, Revision last) throws CommandException, IOException;
+    void onWritten(List<Change> batch, Revision last) throws IOException;
 
     void onOmitted(Change change, Outcome reason) throws IOException;
   }
@@ -41,6 +44,7 @@ final class ChangeWriter {
 
   void write(List<Change> changes) throws CommandException, IOException {
     if (changes.size() > MAX_ITEMS || bytes(changes) > maxBytes) {
+      listener.onDivided();
       maxBytes = Math.min(maxBytes, 256 << 10);
     }
     int from = 0;

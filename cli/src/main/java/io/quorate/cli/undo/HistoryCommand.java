@@ -45,7 +45,8 @@ final class HistoryCommand extends PastCommand {
     if ((key.isEmpty() && !prefix) || keys.prefix().bytes().length > Key.MAX_BYTES) {
       throw CommandException.badUsage("KEY: takes 1 to 512 bytes of text");
     }
-    Timeline backup = openBackup(terminal);
+    Timeline backup = openBackup();
+    backup.warnOfProblems(terminal);
     if (backup.hasFolder()) {
       return print(backup, keys, terminal);
     }

@@ -8,7 +8,7 @@ enum Outcome {
   OVERWRITE("overwritten", ""),
   DELETE("deleted", ""),
   /** The key has changed since the preview. */
-  CONFLICT("conflicts", "that changed after the preview"),
+  CONFLICT("conflicts", "that somebody has written meanwhile"),
   /** The key has changed since the moment, and its value at that moment is not known. */
   UNKNOWN("unknown", "whose earlier state is unknown"),
   SKIPPED_LEASED("skipped_leased", "of leases"),

@@ -26,11 +26,8 @@ abstract class PastCommand extends ClientCommand {
     return from != null;
   }
 
-  /** The backup, with a warning for each of its files that is missing or damaged. */
-  final Timeline openBackup(Terminal terminal) throws CommandException {
-    Timeline timeline = from == null ? Timeline.EMPTY : Timeline.open("--from", from);
-    timeline.problems().forEach(line -> terminal.err().println("warning: " + line));
-    return timeline;
+  final Timeline openBackup() throws CommandException {
+    return from == null ? Timeline.EMPTY : Timeline.open("--from", from);
   }
 
   final Cluster connect(Terminal terminal) throws CommandException {

@@ -2,13 +2,13 @@ package io.quorate.cli.undo;
 
 import io.quorate.backup.past.PastState;
 import io.quorate.client.KeyValue;
+import io.quorate.command.CommandException;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,83 +21,48 @@ final class Planner {
     /** Only keys that are absent now are written. */
     ONLY_MISSING,
     /** Values with a time to live are brought back. */
-    EXPIRING,
-    /** Changes keep the entries that they replace. */
-    KEEP_REPLACED
-  }
-
-  /** Receives the keys that are left as they are, although they differ or may differ. */
-  interface Omissions {
-    void add(Key key, Outcome reason) throws IOException;
-  }
-
-  /**
-   * What has happened since the preview.
-   *
-   * @param version the preview has seen the writes through this version
-   * @param written the keys with later writes
-   */
-  record Preview(long version, Set<Key> written) {
-    static final Preview NONE = new Preview(Long.MAX_VALUE, Set.of());
+    EXPIRING
   }
 
   private final PastState past;
-  private final Set<Key> writtenSince;
-  private final Preview preview;
   private final Set<Flag> flags;
-  private final Omissions omissions;
+  private final RevertReport report;
+  private final @Nullable UndoFile undo;
   private final List<Change> changes = new ArrayList<>();
   private final long nowMillis = System.currentTimeMillis();
 
   /**
-   * @param writtenSince the keys with writes after an incomplete state
+   * @param report gets the keys that are left as they are, although they differ or may differ
+   * @param undo gets each change; null for a preview
    */
-  Planner(
-      PastState past,
-      Set<Key> writtenSince,
-      Preview preview,
-      Set<Flag> flags,
-      Omissions omissions) {
+  Planner(PastState past, Set<Flag> flags, RevertReport report, @Nullable UndoFile undo) {
     this.past = past;
-    this.writtenSince = writtenSince;
-    this.preview = preview;
     this.flags = flags;
-    this.omissions = omissions;
+    this.report = report;
+    this.undo = undo;
   }
 
   /**
    * Returns the changes in the order of their keys.
    *
-   * @param present the entries that exist now, in the order of their keys
+   * @param writtenSince the keys with writes after an incomplete state
    */
-  List<Change> plan(Iterator<KeyValue> present) throws IOException {
+  List<Change> plan(KeyMerge merge, Set<Key> writtenSince) throws CommandException, IOException {
     Stream<Key> unknown = writtenSince.stream().filter(key -> !past.entries().containsKey(key));
-    List<Key> earlier = Stream.concat(past.entries().keySet().stream(), unknown).sorted().toList();
-    int next = 0;
-    while (present.hasNext()) {
-      KeyValue entry = present.next();
-      Key key = Key.of(entry.key());
-      for (; next < earlier.size() && earlier.get(next).compareTo(key) <= 0; next++) {
-        if (!earlier.get(next).equals(key)) {
-          compare(earlier.get(next), null);
-        }
-      }
-      if (!flags.contains(Flag.ONLY_MISSING)) {
-        compare(key, entry);
-      }
-    }
-    for (Key key : earlier.subList(next, earlier.size())) {
-      compare(key, null);
-    }
+    merge.walk(
+        Stream.concat(past.entries().keySet().stream(), unknown).sorted().toList(), this::compare);
     return changes;
   }
 
-  private void compare(Key key, @Nullable KeyValue current) throws IOException {
+  private void compare(Key key, @Nullable KeyValue current) throws CommandException, IOException {
+    if (current != null && flags.contains(Flag.ONLY_MISSING)) {
+      return;
+    }
     Mutation known = past.entries().get(key);
     if (known == null && !past.isComplete()) {
       if (current == null || current.revision().version() > past.revision().version()) {
         Outcome skip = skipReason(key, Attributes.NONE, current);
-        omissions.add(key, skip == null ? Outcome.UNKNOWN : skip);
+        report.add(key, skip == null ? Outcome.UNKNOWN : skip);
       }
       return;
     }
@@ -107,17 +72,18 @@ final class Planner {
     }
     Outcome skip = skipReason(key, target == null ? Attributes.NONE : target.attributes(), current);
     if (skip != null) {
-      omissions.add(key, skip);
-    } else if (preview.written().contains(key)
-        || (current != null && current.revision().version() > preview.version())) {
-      omissions.add(key, Outcome.CONFLICT);
-    } else {
-      changes.add(
-          new Change(
-              target == null ? key : target.key(),
-              target,
-              current == null ? null : current.revision(),
-              flags.contains(Flag.KEEP_REPLACED) ? current : null));
+      report.add(key, skip);
+      return;
+    }
+    // The target's key is in memory already.
+    var change =
+        new Change(
+            target == null ? key : target.key(),
+            target,
+            current == null ? null : current.revision());
+    changes.add(change);
+    if (undo != null) {
+      undo.add(change, current);
     }
   }
 

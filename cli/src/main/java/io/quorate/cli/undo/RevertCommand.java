@@ -10,22 +10,16 @@ import io.quorate.backup.past.PastState;
 import io.quorate.backup.past.Run;
 import io.quorate.backup.past.Timeline;
 import io.quorate.cli.WriteQuorumOptions;
-import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.QuorateException;
-import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Progress;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +38,6 @@ import picocli.CommandLine.Spec;
           + " is unknown, 5 if the revert has stopped midway and can be run again."
     })
 final class RevertCommand extends PastCommand {
-  /** The options that a printed command sets anew. */
-  private static final Set<String> PER_RUN = Set.of("--at", "--unchanged-since", "--yes", "--json");
-
   @Parameters(paramLabel = "PREFIX", description = "what the keys begin with")
   private String prefix = "";
 
@@ -81,8 +72,17 @@ final class RevertCommand extends PastCommand {
       description = "a key that was written after this revision is a conflict; a preview prints it")
   private @Nullable String unchangedSince;
 
+  @Option(
+      names = "--undo",
+      paramLabel = "FILE",
+      description = "instead of --at: undo the revert that has saved this file")
+  private @Nullable Path undo;
+
   @Mixin private WriteQuorumOptions quorum = new WriteQuorumOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** The undo file, once it is saved. */
+  private @Nullable Path saved;
 
   /** Writes are applied before their lines are printed. */
   @Override
@@ -94,50 +94,108 @@ final class RevertCommand extends PastCommand {
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     Selection keys = selection();
-    Revision previewed = previewRevision();
-    Timeline backup = openBackup(terminal);
-    Moment moment = moment(backup);
     try (Cluster nodes = connect(terminal);
         Progress progress = Progress.on(terminal, "processed")) {
-      Timeline timeline = backup.continuedBy(nodes, keys);
-      PastState past = PastState.loadKnown(timeline, moment, keys, progress);
-      note(terminal, "reverting to " + past.description());
-      Run now = timeline.lastRun();
-      // A later revert can undo this one only if it knows the present values, and may remove the
-      // new ones.
-      boolean needsUndoFile = expiring || (now.firstComplete() == null && !now.equals(past.run()));
-      var report = new RevertReport((text, fields) -> print(terminal, text, fields), progress);
-      var planner =
-          new Planner(
-              past,
-              past.isComplete() ? Set.of() : writtenAfter(past.revision(), now, keys, progress),
-              previewed == null
-                  ? Planner.Preview.NONE
-                  : new Planner.Preview(
-                      previewed.version(), writtenAfter(previewed, now, keys, progress)),
-              flags(yes && needsUndoFile),
-              report::add);
-      List<Change> changes = planner.plan(present(client, past, progress));
-      if (yes) {
-        UndoFile undo =
-            needsUndoFile && !changes.isEmpty()
-                ? UndoFile.create(terminal.temporaryDirectory())
-                : null;
-        return apply(
-            changes, new Applied(report, undo, progress, changes.size()), past, client, terminal);
-      }
-      for (Change change : changes) {
-        report.add(change);
-      }
-      String command =
-          changes.isEmpty() ? "" : revert(terminal, past.revision(), now.end(), Set.of());
-      finish(report, past, command, terminal);
-      return ExitStatus.OK;
+      var steps =
+          new RevertSteps(
+              client,
+              terminal,
+              keys,
+              progress,
+              new RevertReport((text, fields) -> print(terminal, text, fields), progress),
+              new OfferedCommands(terminal.program(), prefix, spec.commandLine().getParseResult()));
+      return undo == null ? revert(steps, nodes) : undo(steps, undo);
     } catch (ClusterException failed) {
       throw failed.toCommandException();
     } catch (DamagedFileException damaged) {
       throw CommandException.failed(damaged.line());
     }
+  }
+
+  private int revert(RevertSteps steps, Cluster nodes)
+      throws ClusterException,
+          CommandException,
+          DamagedFileException,
+          IOException,
+          InterruptedException {
+    Revision previewed = previewRevision();
+    Timeline backup = openBackup();
+    backup.warnOfProblems(steps.terminal());
+    Moment moment = moment(backup);
+    Timeline timeline = backup.continuedBy(nodes, steps.keys());
+    PastState past = PastState.loadKnown(timeline, moment, steps.keys(), steps.progress());
+    steps.note("reverting to " + past.description());
+    Run now = timeline.lastRun();
+    var file = new UndoFile(steps.terminal().temporaryDirectory());
+    try {
+      Set<Key> writtenSince =
+          past.isComplete() ? Set.of() : steps.writtenAfter(past.revision(), now);
+      List<Change> changes =
+          new Planner(past, flags(), steps.report(), yes ? file : null)
+              .plan(steps.merge(), writtenSince);
+      if (previewed != null) {
+        // Read after the listing, so that the writes during this command are found too.
+        Run latest = openBackup().continuedBy(nodes, steps.keys()).lastRun();
+        changes = steps.withoutConflicts(changes, previewed, latest);
+      }
+      if (steps.report().count(Outcome.UNKNOWN) > 0) {
+        steps.note(
+            "the nodes have only the writes after "
+                + past.run().start()
+                + "; for the unknown keys, go back to the moment of a backup with --from");
+      }
+      if (!yes) {
+        return steps.preview(
+            changes, past.revision(), steps.offered().apply(past.revision(), now.end()));
+      }
+      // A later revert can undo this one only if it knows the present values, and may remove the
+      // new ones.
+      if (!changes.isEmpty()
+          && (expiring || (now.firstComplete() == null && !now.equals(past.run())))) {
+        save(file, steps);
+      }
+      return apply(steps, changes, past.revision(), file);
+    } finally {
+      if (saved == null) {
+        file.discard();
+      }
+    }
+  }
+
+  private int apply(RevertSteps steps, List<Change> changes, Revision to, UndoFile file)
+      throws CommandException, IOException {
+    // Between two batches, others can write. Only a file tells their keys from the revert's.
+    var applied =
+        new Applied(steps.report(), steps.progress(), changes.size(), () -> save(file, steps));
+    steps.write(changes, quorum.get(), applied, " with --at " + to);
+    OfferedCommands offered = steps.offered();
+    return steps.finish(
+        to, saved == null ? offered.undo(applied.before(), applied.last()) : offered.undo(saved));
+  }
+
+  /** Names the way back before the first write, because the command may not reach its end. */
+  private void save(UndoFile file, RevertSteps steps) throws CommandException, IOException {
+    if (saved == null) {
+      Path path = file.save();
+      saved = path;
+      steps.note("saved what the revert replaces, for: " + steps.offered().undo(path));
+    }
+  }
+
+  private int undo(RevertSteps steps, Path file) throws CommandException, IOException {
+    if (at != null || hasBackup() || unchangedSince != null || onlyMissing || expiring) {
+      throw CommandException.badUsage(
+          "--undo excludes --at, --from, --unchanged-since, --only-missing and --expiring; leave"
+              + " them out");
+    }
+    List<Change> changes =
+        UndoPlanner.plan(UndoFile.read(file), steps.keys(), steps.merge(), steps.report());
+    if (!yes) {
+      return steps.preview(changes, null, steps.offered().undo(file));
+    }
+    var applied = new Applied(steps.report(), steps.progress(), changes.size(), () -> {});
+    steps.write(changes, quorum.get(), applied, "");
+    return steps.finish(null, "");
   }
 
   private Selection selection() throws CommandException {
@@ -169,7 +227,7 @@ final class RevertCommand extends PastCommand {
     return new Moment.AtRevision(backup.lastRun().end(), moment.zone());
   }
 
-  private Set<Planner.Flag> flags(boolean keepReplaced) {
+  private Set<Planner.Flag> flags() {
     Set<Planner.Flag> flags = EnumSet.noneOf(Planner.Flag.class);
     if (onlyMissing) {
       flags.add(Planner.Flag.ONLY_MISSING);
@@ -177,118 +235,6 @@ final class RevertCommand extends PastCommand {
     if (expiring) {
       flags.add(Planner.Flag.EXPIRING);
     }
-    if (keepReplaced) {
-      flags.add(Planner.Flag.KEEP_REPLACED);
-    }
     return flags;
-  }
-
-  /** The keys with a write after this revision. Only the writes show a key that is absent now. */
-  private static Set<Key> writtenAfter(Revision after, Run now, Selection keys, Progress progress)
-      throws CommandException, DamagedFileException, IOException, InterruptedException {
-    Set<Key> written = new HashSet<>();
-    long end = now.end().version();
-    now.read(
-        after,
-        end,
-        write -> {
-          if (write.get(0).epoch() < after.epoch()) {
-            throw CommandException.failed(
-                "revision "
-                    + after
-                    + " is not among the cluster's confirmed writes; check its epoch");
-          }
-          write.stream().map(Mutation::key).filter(keys::contains).forEach(written::add);
-        },
-        progress.ofBytes(now.bytesBetween(after.version(), end)));
-    if (after.version() < now.start().version() || after.version() > end) {
-      throw CommandException.failed(
-          "the writes since "
-              + after
-              + " are unknown, so conflicts cannot be found; run the preview again, without"
-              + " --unchanged-since and --yes");
-    }
-    return written;
-  }
-
-  private Iterator<KeyValue> present(QuorateClient client, PastState past, Progress progress) {
-    if (exact) {
-      return client.get(prefix).stream().iterator();
-    }
-    return new CountingIterator(client.list(prefix).iterator(), past.entries().size(), progress);
-  }
-
-  private int apply(
-      List<Change> changes,
-      Applied applied,
-      PastState past,
-      QuorateClient client,
-      Terminal terminal)
-      throws CommandException, IOException {
-    try {
-      new ChangeWriter(client, quorum.get(), applied).write(changes);
-    } catch (QuorateException failed) {
-      if (applied.report().changes() == 0 && ExitStatus.of(failed) != ExitStatus.UNKNOWN_OUTCOME) {
-        throw failed;
-      }
-      finish(applied.report(), past, undo(applied, terminal), terminal);
-      throw new CommandException(
-          ExitStatus.UNKNOWN_OUTCOME,
-          "the revert has stopped midway; run it again with --at "
-              + past.revision()
-              + ": "
-              + failed.getMessage()
-              + Advice.on(failed));
-    }
-    finish(applied.report(), past, undo(applied, terminal), terminal);
-    return applied.report().status();
-  }
-
-  /** The command that undoes the applied changes; empty if there are none. */
-  private String undo(Applied applied, Terminal terminal) {
-    Revision before = applied.before();
-    UndoFile file = applied.undoFile();
-    if (before == null) {
-      return "";
-    }
-    if (file == null) {
-      return revert(terminal, before, applied.last(), Set.of("--only-missing"));
-    }
-    Set<String> omitted = new HashSet<>(PER_RUN);
-    omitted.addAll(List.of("--from", "--exact", "--only-missing", "--all-keys", "--expiring"));
-    List<String> options = ShellWords.optionsExcept(spec.commandLine().getParseResult(), omitted);
-    options.addAll(List.of("--format", "quorate"));
-    return ShellWords.command(terminal.program(), "import", file.path().toString(), options);
-  }
-
-  private String revert(Terminal terminal, Revision to, Revision seen, Set<String> without) {
-    Set<String> omitted = new HashSet<>(PER_RUN);
-    omitted.addAll(without);
-    List<String> options =
-        new ArrayList<>(ShellWords.optionsExcept(spec.commandLine().getParseResult(), omitted));
-    options.addAll(List.of("--at", to.toString(), "--unchanged-since", seen.toString(), "--yes"));
-    return ShellWords.command(terminal.program(), "revert", prefix, options);
-  }
-
-  private void finish(RevertReport report, PastState past, String command, Terminal terminal)
-      throws IOException {
-    report.finish();
-    if (report.count(Outcome.UNKNOWN) > 0) {
-      note(
-          terminal,
-          "the nodes have only the writes after "
-              + past.run().start()
-              + "; for the unknown keys, go back to the moment of a backup with --from");
-    }
-    String label = yes ? "to undo this: " : "to apply this: ";
-    print(
-        terminal,
-        report.summary(yes) + (command.isEmpty() ? "" : "\n" + label + command),
-        out -> {
-          out.writeStringField("revision", past.revision().toString());
-          out.writeBooleanField("applied", yes);
-          report.writeCounts(out);
-          out.writeStringField("command", command.isEmpty() ? null : command);
-        });
   }
 }

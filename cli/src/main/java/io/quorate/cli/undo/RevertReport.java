@@ -1,12 +1,12 @@
 package io.quorate.cli.undo;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.cli.Formats;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Progress;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -73,9 +73,26 @@ final class RevertReport {
         value.length);
   }
 
-  /** Makes way for the summary. */
-  void finish() {
+  /**
+   * Prints the summary.
+   *
+   * @param to the revision that the keys go back to; null for an undo file
+   * @param command applies a preview, or undoes the changes; may be empty
+   */
+  void finish(boolean applied, @Nullable Revision to, String command) throws IOException {
+    String offered = changes() == 0 || command.isEmpty() ? null : command;
+    String label = applied ? "\nto undo this: " : "\nto apply this: ";
     progress.erase();
+    printer.print(
+        summary(applied) + (offered == null ? "" : label + offered),
+        out -> {
+          out.writeStringField("revision", to == null ? null : to.toString());
+          out.writeBooleanField("applied", applied);
+          for (Outcome outcome : Outcome.values()) {
+            out.writeNumberField(outcome.field(), count(outcome));
+          }
+          out.writeStringField("command", offered);
+        });
   }
 
   long count(Outcome outcome) {
@@ -94,7 +111,7 @@ final class RevertReport {
     return count(Outcome.UNKNOWN) > 0 ? ExitStatus.NOT_FOUND : ExitStatus.OK;
   }
 
-  String summary(boolean applied) {
+  private String summary(boolean applied) {
     var text = new StringJoiner("\n");
     text.add(
         String.format(
@@ -112,12 +129,6 @@ final class RevertReport {
           }
         });
     return text.toString();
-  }
-
-  void writeCounts(JsonGenerator out) throws IOException {
-    for (Outcome outcome : Outcome.values()) {
-      out.writeNumberField(outcome.field(), count(outcome));
-    }
   }
 
   private static String keys(long count) {

@@ -11,6 +11,7 @@ import io.quorate.client.Revision;
 import io.quorate.command.ExitStatus;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -208,9 +209,48 @@ final class RevertTest {
     Run applied = store.run(store.run("revert", "c/", "--from", backup).offered());
     assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "saved"));
 
-    assertThat(applied.offered()).startsWith("import");
+    assertThat(applied.offered()).contains("--undo");
     assertThat(store.run(applied.offered()).status()).isZero();
     assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "in the gap"));
+  }
+
+  @Test
+  void largeRevertIsUndoneThroughAFileThatSparesOtherWrites() throws Exception {
+    String good = store.put("c/untouched", "old");
+    for (int batch = 0; batch < 2; batch++) {
+      String folder = "c/" + batch + "/";
+      client.batch(IntStream.range(0, 600).mapToObj(i -> Operation.put(folder + i, "v")).toList());
+    }
+    Map<String, String> expected = store.values("c/");
+
+    Run applied = store.run("revert", "c/", "--at", good, "--yes");
+    assertThat(applied.err()).as("named before the first write").contains("--undo");
+    assertThat(store.values("c/")).containsOnlyKeys("c/untouched");
+
+    store.put("c/0/0", "v"); // as if the revert had stopped before this key
+    for (String key : List.of("c/untouched", "c/1/7")) {
+      store.put(key, "newer");
+      expected.put(key, "newer");
+    }
+    Run undone = store.run(applied.offered());
+    assertThat(undone.status()).isEqualTo(ExitStatus.CONDITION_FAILED);
+    assertThat(undone.out().lines().filter(line -> line.startsWith("conflict")))
+        .containsExactly("conflict\tc/1/7");
+    assertThat(store.values("c/")).isEqualTo(expected);
+
+    Path file = Path.of(applied.offered()[3]);
+    Files.write(file, Files.readAllLines(file).subList(0, 5));
+    assertThat(store.run(applied.offered()).err()).contains("a whole file");
+  }
+
+  @Test
+  void nothingIsChangedIfTheWayBackCannotBeSaved() throws Exception {
+    String then = client.write(Operation.put("c/a", "1").ttl(HOUR)).revision().toString();
+    client.delete("c/a");
+    Files.delete(files);
+    assertThat(store.run("revert", "c/", "--at", then, "--expiring", "--yes").err())
+        .contains("nothing was changed", "TMPDIR");
+    assertThat(store.values("c/")).isEmpty();
   }
 
   @Test
@@ -250,11 +290,11 @@ final class RevertTest {
   }
 
   private static Change change(String key, int bytes) {
-    return new Change(Key.of(key), put(key, bytes), null, null);
+    return new Change(Key.of(key), put(key, bytes), null);
   }
 
   private static Change change(String key, Revision current, int bytes) {
-    return new Change(Key.of(key), put(key, bytes), current, null);
+    return new Change(Key.of(key), put(key, bytes), current);
   }
 
   private static Mutation put(String key, int bytes) {
@@ -267,6 +307,9 @@ final class RevertTest {
     List<String> events = new ArrayList<>();
     var listener =
         new ChangeWriter.Listener() {
+          @Override
+          public void onDivided() {}
+
           @Override
           public void onWritten(List<Change> batch, Revision last) {
             events.add(batch.size() + " written");

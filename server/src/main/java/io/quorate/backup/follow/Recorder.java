@@ -194,7 +194,7 @@ public final class Recorder {
   /** Continues the run under a new leader, or else begins another. */
   private void adopt(LeaderStatus leader, FolderWriter writer)
       throws ClusterException, CommandException, IOException {
-    Lineage lineage = cluster.lineage(leader);
+    Lineage lineage = lineageOf(leader, writer);
     Mark mark = confirm(leader);
     FileHeader.Origin origin = writer.origin();
     if (origin == null) {
@@ -209,6 +209,22 @@ public final class Recorder {
       }
     }
     damage = "";
+  }
+
+  /** A node sends only two snapshots at once, which must not keep a known leader's writes away. */
+  private Lineage lineageOf(LeaderStatus leader, FolderWriter writer) throws ClusterException {
+    try {
+      return cluster.lineage(leader);
+    } catch (ClusterException failed) {
+      FileHeader.Origin known = writer.origin();
+      if (failed.isRefusal()
+          || known == null
+          || !known.clusterId().equals(leader.clusterId())
+          || known.lineage().current().epoch() != leader.epoch()) {
+        throw failed;
+      }
+      return known.lineage();
+    }
   }
 
   /** Why this leader's writes do not continue the run; empty if they do. */

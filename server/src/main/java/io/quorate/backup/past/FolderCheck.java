@@ -98,8 +98,8 @@ public final class FolderCheck {
     }
   }
 
-  /** Also requires that the latest covered moment is at most this old. */
-  public void requireMaxAge(Duration maxAge) {
+  /** Also requires that the latest covered moment is at most this old. False if it is older. */
+  public boolean requireMaxAge(Duration maxAge) {
     Long ageMillis = ageMillis();
     if (ageMillis != null && Math.abs(ageMillis) > maxAge.toMillis()) {
       problems.add(
@@ -109,7 +109,9 @@ public final class FolderCheck {
                   + Times.span(ageMillis)
                   + " behind; check that its backup runs, and reaches the cluster"
               : catalog.folder() + " ends in the future; check the clocks");
+      return false;
     }
+    return true;
   }
 
   private @Nullable Long ageMillis() {

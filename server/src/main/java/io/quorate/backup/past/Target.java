@@ -55,8 +55,7 @@ record Target(Run run, Revision revision, String accuracy) {
     if (moment instanceof Moment.AtTime at) {
       return search.find(at.time().toEpochMilli());
     }
-    Run last = ranges.get(ranges.size() - 1).run();
-    return new Target(last, last.end(), "");
+    return search.findLatest();
   }
 
   /** When a run's version was known to be confirmed; null if the run has no time for it. */
@@ -66,6 +65,19 @@ record Target(Run run, Revision revision, String accuracy) {
   }
 
   private record Search(Timeline timeline, List<Range> ranges, ZoneId zone) {
+
+    /** An earlier state must not pass for the backup's end. */
+    Target findLatest() throws CommandException {
+      Run last = ranges.get(ranges.size() - 1).run();
+      if (last.equals(timeline.lastRun()) && timeline.lastDamage().isEmpty()) {
+        return new Target(last, last.end(), "");
+      }
+      throw CommandException.failed(
+          "the state at the backup's end is unknown"
+              + why(last)
+              + "; name the latest moment that is known with --at: "
+              + describeEnd(last));
+    }
 
     Target find(Revision at) throws CommandException, DamagedFileException {
       for (Range range : ranges) {
@@ -187,10 +199,14 @@ record Target(Run run, Revision revision, String accuracy) {
       int next = timeline.runs().indexOf(run) + 1;
       RecordedRun recorded = run.recorded();
       if (next < timeline.runs().size()) {
-        return " (" + timeline.runs().get(next).gap() + ")";
+        String gap = timeline.runs().get(next).gap();
+        return " (" + gap + (timeline.problems().contains(gap) ? "" : problem()) + ")";
       }
-      if (recorded == null || !timeline.problems().isEmpty()) {
-        return problem();
+      if (!timeline.lastDamage().isEmpty()) {
+        return " (" + timeline.lastDamage() + ")";
+      }
+      if (recorded == null) {
+        return "";
       }
       WritesFile last = recorded.lastFile();
       return " (the backup ends within "

@@ -11,6 +11,7 @@ import io.quorate.backup.folder.FileNames;
 import io.quorate.backup.folder.Lineage;
 import io.quorate.backup.folder.RecordedRun;
 import io.quorate.command.CommandException;
+import io.quorate.command.Terminal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.state.StateHead;
 import java.nio.file.Files;
@@ -31,9 +32,15 @@ public final class Timeline {
    * @param clusterId empty for an ordinary backup, which names no cluster
    * @param version the backup has writes through this version
    * @param completeThrough the backup lacks none through this revision
+   * @param damage hides later writes; empty if there is none
    */
   private record End(
-      Path source, String clusterId, Lineage lineage, long version, Revision completeThrough) {}
+      Path source,
+      String clusterId,
+      Lineage lineage,
+      long version,
+      Revision completeThrough,
+      String damage) {}
 
   private final List<Run> runs;
   private final List<String> problems;
@@ -80,7 +87,8 @@ public final class Timeline {
             last.origin().clusterId(),
             last.origin().lineage(),
             last.end().version(),
-            last.end()));
+            last.end(),
+            catalog.lastDamage()));
   }
 
   private static Timeline ofFile(Path file) throws CommandException {
@@ -93,7 +101,7 @@ public final class Timeline {
       return new Timeline(
           List.of(Run.of(base)),
           List.of(),
-          new End(file, "", lineage, head.lastVersion(), complete));
+          new End(file, "", lineage, head.lastVersion(), complete, ""));
     } catch (DamagedFileException damaged) {
       throw CommandException.failed(damaged.line());
     }
@@ -105,8 +113,17 @@ public final class Timeline {
   }
 
   /** One line for each file that is known to be missing or damaged. */
-  public List<String> problems() {
+  List<String> problems() {
     return problems;
+  }
+
+  public void warnOfProblems(Terminal terminal) {
+    problems.forEach(line -> terminal.err().println("warning: " + line));
+  }
+
+  /** The damage that hides the backup's last writes; empty if there is none. */
+  String lastDamage() {
+    return end == null ? "" : end.damage();
   }
 
   /** Whether the backup is a folder, which needs no cluster to be of use. */

@@ -121,6 +121,13 @@ final class FolderDamageTest {
   }
 
   @Test
+  void earlierStateDoesNotPassForTheEnd() throws Exception {
+    assertThat(folder.latest().revision()).hasToString("2.5");
+    Files.write(newest, new byte[0]);
+    assertThatThrownBy(folder::latest).hasMessageContainingAll(newest.toString(), "--at: 2.3");
+  }
+
+  @Test
   void earlierBaseStandsInForARemovedOne() throws Exception {
     Files.delete(Catalog.read(path).runs().get(0).bases().get(1).path());
     assertThat(RecordedFolder.values(folder.at("2.5"))).isEqualTo(Map.of("a", "2", "c", "3"));

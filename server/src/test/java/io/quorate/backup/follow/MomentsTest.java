@@ -158,7 +158,7 @@ final class MomentsTest {
   void runWithoutABaseDoesNotCountAsCurrent() throws Exception {
     folder.beginRun(System.currentTimeMillis());
     FolderCheck check = folder.verify();
-    check.requireMaxAge(Duration.ofHours(1));
-    assertThat(check.problems()).singleElement().asString().contains("behind");
+    assertThat(check.requireMaxAge(Duration.ofHours(1))).isFalse();
+    assertThatThrownBy(folder::latest).hasMessageContainingAll("end is unknown", "--at: 1.4");
   }
 }

@@ -172,6 +172,10 @@ final class RecordedFolder implements AutoCloseable {
     return load(new Moment.AtTime(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
   }
 
+  PastState latest() throws CommandException, IOException, InterruptedException {
+    return load(new Moment.Latest(ZoneOffset.UTC));
+  }
+
   private PastState load(Moment moment) throws CommandException, IOException, InterruptedException {
     try (Progress progress = Progress.on(SILENT, "read")) {
       return PastState.load(Timeline.open("--from", path), moment, Selection.ALL, progress);

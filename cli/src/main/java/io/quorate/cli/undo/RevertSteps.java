@@ -1,0 +1,126 @@
+package io.quorate.cli.undo;
+
+import io.quorate.backup.cluster.Selection;
+import io.quorate.backup.folder.DamagedFileException;
+import io.quorate.backup.past.Run;
+import io.quorate.client.KeyValue;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.client.Quorum;
+import io.quorate.command.Advice;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Progress;
+import io.quorate.command.Terminal;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The steps of one revert that read or write the cluster, and report on it. */
+record RevertSteps(
+    QuorateClient client,
+    Terminal terminal,
+    Selection keys,
+    Progress progress,
+    RevertReport report,
+    OfferedCommands offered) {
+
+  /** Begins to list the selected keys. */
+  KeyMerge merge() {
+    String prefix = keys.prefix().toString();
+    Iterator<KeyValue> present =
+        keys.exact() ? client.get(prefix).stream().iterator() : client.list(prefix).iterator();
+    return new KeyMerge(present, progress);
+  }
+
+  /** The keys with a write after this revision. Only the writes show a key that is absent now. */
+  Set<Key> writtenAfter(Revision after, Run now)
+      throws CommandException, DamagedFileException, IOException, InterruptedException {
+    Set<Key> written = new HashSet<>();
+    long end = now.end().version();
+    now.read(
+        after,
+        end,
+        write -> {
+          if (write.get(0).epoch() < after.epoch()) {
+            throw CommandException.failed(
+                "revision "
+                    + after
+                    + " is not among the cluster's confirmed writes; check its epoch");
+          }
+          write.stream().map(Mutation::key).filter(keys::contains).forEach(written::add);
+        },
+        progress.ofBytes(now.bytesBetween(after.version(), end)));
+    if (after.version() < now.start().version() || after.version() > end) {
+      throw CommandException.failed(
+          "the writes since "
+              + after
+              + " are unknown, so conflicts cannot be found; run the preview again, without"
+              + " --unchanged-since and --yes");
+    }
+    return written;
+  }
+
+  /** Reports the changes whose keys were written after the preview, and returns the others. */
+  List<Change> withoutConflicts(List<Change> changes, Revision previewed, Run now)
+      throws CommandException, DamagedFileException, IOException, InterruptedException {
+    Set<Key> written = writtenAfter(previewed, now);
+    List<Change> unchanged = new ArrayList<>();
+    for (Change change : changes) {
+      var current = change.current();
+      if (written.contains(change.key())
+          || (current != null && current.version() > previewed.version())) {
+        report.add(change.key(), Outcome.CONFLICT);
+      } else {
+        unchanged.add(change);
+      }
+    }
+    return unchanged;
+  }
+
+  int preview(List<Change> changes, @Nullable Revision to, String command) throws IOException {
+    for (Change change : changes) {
+      report.add(change);
+    }
+    report.finish(/* applied= */ false, to, command);
+    return ExitStatus.OK;
+  }
+
+  /**
+   * @param again what a second run needs to continue this one
+   */
+  void write(List<Change> changes, Quorum quorum, Applied applied, String again)
+      throws CommandException, IOException {
+    try {
+      new ChangeWriter(client, quorum, applied).write(changes);
+    } catch (QuorateException failed) {
+      if (report.changes() == 0 && ExitStatus.of(failed) != ExitStatus.UNKNOWN_OUTCOME) {
+        throw failed;
+      }
+      throw new CommandException(
+          ExitStatus.UNKNOWN_OUTCOME,
+          "the revert has stopped midway; run it again"
+              + again
+              + ": "
+              + failed.getMessage()
+              + Advice.on(failed));
+    }
+  }
+
+  int finish(@Nullable Revision to, String undo) throws IOException {
+    report.finish(/* applied= */ true, to, undo);
+    return report.status();
+  }
+
+  void note(String line) throws IOException {
+    progress.erase();
+    PastCommand.note(terminal, line);
+  }
+}
