@@ -1,11 +1,14 @@
 # Saves a verified backup in BACKUP_DIR, and only then deletes the older ones of this NAME beyond KEEP.
+# With --follow, keeps a continuous backup of the last KEEP_FOR there instead.
 set -euo pipefail
-[[ $KEEP =~ ^[1-9][0-9]*$ ]] || { echo "KEEP: got \"$KEEP\"; takes a number from 1" >&2; exit 2; }
 # Under systemd, the default Java is the node's. Its settings are not a shell script, so they cannot be sourced.
 if [[ -z ${JAVA_HOME:-} && -n ${CREDENTIALS_DIRECTORY:-} && -f $CREDENTIALS_DIRECTORY/node.env ]]; then
   JAVA_HOME=$(sed -n 's/\s*$//; s/^\s*JAVA_HOME\s*=\s*//p' "$CREDENTIALS_DIRECTORY/node.env" | tail -n 1 | xargs)
   export JAVA_HOME
 fi
+if [[ ${1:-} == --follow ]]; then exec quorate backup --follow "$BACKUP_DIR" --keep "$KEEP_FOR"; fi
+
+[[ $KEEP =~ ^[1-9][0-9]*$ ]] || { echo "KEEP: got \"$KEEP\"; takes a number from 1" >&2; exit 2; }
 cd "${BACKUP_DIR:-/backups}"
 # Left by a job that was killed.
 find . -maxdepth 1 -name 'quorate-*.unfinished' -mmin +60 -delete

@@ -13,6 +13,7 @@ import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.PortBlock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,6 +151,29 @@ final class ArchiveIT {
         """);
 
     assertThat(directory).isDirectoryContaining("glob:**/quorate-*.snapshot");
+  }
+
+  @Test
+  void unitOfTheContinuousBackupRunsUntilItIsStopped() throws IOException, InterruptedException {
+    assumeTrue(OS.LINUX.isCurrentOs(), "systemd needs Linux");
+    Path unit = quorate.home().resolve("systemd/quorate-continuous-backup.service");
+    Files.createSymbolicLink(directory.resolve("home"), quorate.home());
+    quorate.set("QUORATE_URL", nodes.processes(ClusterPlan.of(0)).leader().url());
+    String script =
+        Files.readAllLines(unit).stream()
+            .filter(line -> line.startsWith("Environment=") || line.startsWith("ExecStart="))
+            .sorted()
+            .collect(Collectors.joining("\n"))
+            .replace("Environment=", "export ")
+            .replace("ExecStart=", "exec ")
+            .replace("/opt/quorate", "home")
+            .replace("%S", ".");
+
+    Process backup = start(script, "backup.log");
+    Eventually.asserted(() -> quorate.output("quorate verify quorate-continuous-backup"));
+    backup.destroy();
+
+    assertThat(unit).content().contains("SuccessExitStatus=" + backup.waitFor() + "\n");
   }
 
   @Test
