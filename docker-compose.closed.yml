@@ -95,6 +95,15 @@ services:
     volumes: ["access:/access:ro"]
     depends_on: *after-build
 
+  backup:
+    environment:
+      QUORATE_COMMAND: docker compose -f docker-compose.yml -f docker-compose.closed.yml run --rm backup
+      QUORATE_CA: /access/ca.pem
+      QUORATE_TOKEN_FILE: /access/backup-token
+      QUORATE_URL: "https://leader:8080,https://follower-1:8081,https://follower-2:8082,https://follower-3:8083,https://follower-4:8084,https://follower-5:8085"
+    volumes: ["access:/access:ro"]
+    depends_on: *after-build
+
   loadgen:
     environment:
       QUORATE_CA: /access/ca.pem

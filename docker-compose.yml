@@ -4,6 +4,7 @@
 #   WRITE_QUORUM=4 docker compose up        with another default quorum
 #   docker compose run --rm loadgen         measures it from inside the network; the report goes to out/
 #   docker compose --profile metrics up     with Prometheus on port 8089 and Grafana on 8088
+#   docker compose --profile backup up      with a continuous backup; see docs/operate/backups.md
 #   COMPOSE_PROJECT_NAME=second QUORATE_PORTS=908 QUORATE_TAG=second docker compose up --build
 #                                           a second cluster with its own data, on ports 9080 to 9085
 #
@@ -13,11 +14,11 @@
 #
 # Each node keeps its data on its own volume. Confirmed writes survive when any node, or all of them, are killed. The
 # others replace a failed leader. If release 0.1 created the volumes, set FAILOVER=automatic once to enable that.
-# docker compose down keeps the volumes, down --volumes removes them.
+# docker compose down keeps the volumes, down --volumes removes them, and can remove the backup's too.
 #
 # Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, FAILOVER and FOLLOWER_WRITES of the nodes;
 # QUORATE_PORTS, all but the last digit of the ports (908 gives 9080 to 9085); QUORATE_TAG of the images; REVISION, shown
-# in their labels.
+# in their labels; BACKUP_KEEP_FOR, how far back the continuous backup reaches.
 
 x-node: &node
   image: "quorate:${QUORATE_TAG:-latest}"
@@ -134,6 +135,24 @@ services:
     ports: ["127.0.0.1:${QUORATE_PORTS:-808}0:8080"]
     volumes: ["leader:/var/lib/quorate"]
 
+  # docker compose run --rm backup COMMAND runs history, revert or any other command beside the folder "backups".
+  backup:
+    <<: *node
+    profiles: [backup]
+    command: [backup, --follow, backups, --keep, "${BACKUP_KEEP_FOR:-7d}"]
+    working_dir: /var/lib/quorate
+    environment:
+      QUORATE_COMMAND: docker compose run --rm backup
+      QUORATE_URL: "http://leader:8080,http://follower-1:8081,http://follower-2:8082,http://follower-3:8083,http://follower-4:8084,http://follower-5:8085"
+      TMPDIR: /var/lib/quorate # /tmp counts as memory
+    volumes: ["backup:/var/lib/quorate"]
+    # Unhealthy once the backup has fallen behind. Each check starts a JVM, so checks are rare.
+    healthcheck:
+      test: [CMD, quorate, verify, backups, --quick, --max-age, 1m]
+      interval: 1m
+      timeout: 30s
+      retries: 2
+
   loadgen:
     profiles: [loadgen]
     image: "quorate-loadgen:${QUORATE_TAG:-latest}"
@@ -202,5 +221,6 @@ volumes:
   follower-3:
   follower-4:
   follower-5:
+  backup:
   prometheus:
   grafana:

@@ -19,6 +19,10 @@ final class ComposeFileTest {
     return Files.readString(Path.of("..", name));
   }
 
+  private static String service(String file, String name) throws IOException {
+    return read(file).split("\n  " + name + ":\n", 2)[1].split("\n\n", 2)[0];
+  }
+
   /** Podman leaves the health check out of the images that it builds. */
   @Test
   void composeFileRepeatsTheHealthCheckOfTheImage() throws Exception {
@@ -57,9 +61,8 @@ final class ComposeFileTest {
   /** Settings copied into the images are readable there, whatever the file modes of a checkout. */
   @Test
   void prometheusAndGrafanaImagesContainTheirSettings() throws Exception {
-    String file = read("docker-compose.yml");
     for (String service : List.of("prometheus", "grafana")) {
-      String definition = file.split("\n  " + service + ":\n", 2)[1].split("\n\n", 2)[0];
+      String definition = service("docker-compose.yml", service);
       assertThat(definition).contains("build: docker/" + service).doesNotContain("- ./", "[\"./");
     }
   }
@@ -74,6 +77,23 @@ final class ComposeFileTest {
       List<String> mounts =
           read(file).lines().map(String::strip).filter(line -> line.startsWith("- ./")).toList();
       assertThat(mounts).isNotEmpty().allSatisfy(mount -> assertThat(mount).endsWith("z"));
+    }
+  }
+
+  /** A node that a list lacks may be the leader. The secured file runs only in the last tier. */
+  @Test
+  void backupKnowsEveryNodeInBothFiles() throws Exception {
+    List<String> nodes =
+        Pattern.compile("(?s)hostname: (\\S+).*? PORT: (\\d+)")
+            .matcher(read("docker-compose.yml"))
+            .results()
+            .map(node -> node.group(1) + ":" + node.group(2))
+            .toList();
+
+    assertThat(nodes).hasSize(6);
+    for (String node : nodes) {
+      assertThat(service("docker-compose.yml", "backup")).contains("http://" + node);
+      assertThat(service("docker-compose.closed.yml", "backup")).contains("https://" + node);
     }
   }
 

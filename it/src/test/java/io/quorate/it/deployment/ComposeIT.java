@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -346,9 +347,10 @@ final class ComposeIT {
     assertThat(leader().put("key", "in the backup", "w=all").status()).isEqualTo(200);
     node(2).snapshot(backup);
     assertThat(leader().put("key", "after the backup", "").status()).isEqualTo(200);
-    project().compose("down", "--volumes");
+    project().compose("stop");
     for (int number = 0; number <= FOLLOWERS; number++) {
       String node = number == 0 ? "leader" : "follower-" + number;
+      emptyVolume(node);
       Redirect input = Redirect.from(backup.toFile());
       String printed =
           project().compose(input, "run", "--rm", "--no-deps", "-T", node, "restore", "-");
@@ -368,9 +370,7 @@ final class ComposeIT {
     assertThat(leader().put("key", "before the wipe", "").status()).isEqualTo(200);
     String incarnation = incarnation(3);
     project().compose("stop", "follower-3");
-    String empty =
-        "run --rm --no-deps --entrypoint find follower-3 /var/lib/quorate -mindepth 1 -delete";
-    project().compose(empty.split(" "));
+    emptyVolume("follower-3");
     project().compose("up", "--detach");
     awaitSixHealthyNodes();
 
@@ -380,7 +380,34 @@ final class ComposeIT {
     assertThat(leader().convergence("20s").path("converged").toString()).isEqualTo("true");
   }
 
+  private void emptyVolume(String node) {
+    String empty =
+        "run --rm --no-deps --entrypoint find " + node + " /var/lib/quorate -mindepth 1 -delete";
+    project().compose(empty.split(" "));
+  }
+
   private String incarnation(int number) {
     return node(number).status().path("incarnation").asText();
+  }
+
+  /** Runs last, because the other tests expect only the nodes' containers. */
+  @Test
+  @Order(12)
+  void continuousBackupBringsBackADeletedKey() {
+    project().compose("up", "--detach", "--no-deps", "backup");
+    InspectContainerResponse backup = Objects.requireNonNull(project().containers().get("backup"));
+    // The engine would run the health check only after a minute.
+    String[] healthCheck =
+        Stream.concat(
+                Stream.of("exec", "-T", "backup"),
+                backup.getConfig().getHealthcheck().getTest().stream().skip(1))
+            .toArray(String[]::new);
+    Eventually.asserted(START_LIMIT, () -> project().compose(healthCheck));
+    String revision = leader().put("undo/key", "precious", "").revision();
+    assertThat(leader().delete("undo/key", "").status()).isEqualTo(200);
+
+    project().compose(("run --rm backup revert undo/ --from backups --yes --at " + revision).split(" "));
+
+    assertThat(value("undo/key")).contains("precious");
   }
 }
