@@ -11,5 +11,9 @@ persistence:
   size: 1Gi
 backup:
   size: 1Gi
+continuousBackup:
+  size: 1Gi
+  resources:
+    requests: {cpu: 50m}
 env:
   EVENT_LOOPS: 1

@@ -110,6 +110,20 @@ backup:
   size: 5Gi
   storageClass: ""
 
+# A pod that copies every confirmed write to a volume, for quorate history, revert and restore --at.
+continuousBackup:
+  enabled: false
+  # How far back it reaches. Deleted values stay on the volume for that long.
+  keepFor: 7d
+  # Default: a new claim of this size and class, which stays when the release is uninstalled.
+  existingClaim: ""
+  size: 20Gi
+  storageClass: ""
+  # They do not depend on the size of the store. The pod's second container, for your commands, has toolResources.
+  resources:
+    requests: {cpu: 250m, memory: 256Mi}
+    limits: {memory: 512Mi}
+
 restore:
   # A new cluster starts from a backup. Without a volume, it waits for kubectl-quorate restore.
   enabled: false

@@ -39,6 +39,39 @@ labels: {{ merge (include "quorate.toolLabels" . | fromYaml) .Values.podLabels |
 annotations: {{- merge (dict "kubectl.kubernetes.io/default-container" "tool") .Values.podAnnotations | toYaml | nindent 2 }}
 {{- end }}
 
+{{/* The variables with which a command reaches the cluster as its administrator. */}}
+{{- define "quorate.adminVariables" -}}
+- {name: QUORATE_URL, value: "{{ include "quorate.scheme" . }}://{{ include "quorate.name" . }}:8080"}
+{{- if .Values.security.enabled }}
+- {name: QUORATE_CA, value: /access/ca.crt}
+- {name: QUORATE_TOKEN_FILE, value: /access/token}
+{{- end }}
+{{- end }}
+
+{{/* Their files. Optional, because the hook of the upgrade that creates the secrets runs before they exist. */}}
+{{- define "quorate.accessVolume" -}}
+- name: access
+  projected:
+    sources:
+      - secret: {name: {{ include "quorate.certificateSecret" . | quote }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
+      - secret: {name: {{ include "quorate.tokenSecret" . | quote }}, optional: true, items: [{key: admin, path: token}]}
+{{- end }}
+
+{{/* A claim that outlives the release. Takes the context, the suffix of the name, and values with size and storageClass. */}}
+{{- define "quorate.keptClaim" -}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  {{- include "quorate.metadata" (initial .) | nindent 2 }}
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: {{ (last .).size }}}}
+  {{- with (last .).storageClass }}
+  storageClassName: {{ quote . }}
+  {{- end }}
+{{- end }}
+
 {{/*
 The spec of a pod that runs a bash script as the cluster's administrator.
 Takes root and script, and optionally the script's argument, and backups to mount them.
@@ -65,11 +98,7 @@ containers:
     env:
       - {name: NAME, value: {{ quote $name }}}
       - {name: REPLICAS, value: {{ quote $values.replicaCount }}}
-      - {name: QUORATE_URL, value: "{{ include "quorate.scheme" .root }}://{{ $name }}:8080"}
-      {{- if $values.security.enabled }}
-      - {name: QUORATE_CA, value: /access/ca.crt}
-      - {name: QUORATE_TOKEN_FILE, value: /access/token}
-      {{- end }}
+      {{- include "quorate.adminVariables" .root | nindent 6 }}
       {{- if .backups }}
       - {name: KEEP, value: {{ quote $values.backup.keep }}}
       {{- end }}
@@ -85,12 +114,7 @@ containers:
 volumes:
   - {name: tmp, emptyDir: {}}
   {{- if $values.security.enabled }}
-  {{- /* Optional, because the hook of the upgrade that creates the secrets runs before they exist. */}}
-  - name: access
-    projected:
-      sources:
-        - secret: {name: {{ include "quorate.certificateSecret" .root | quote }}, optional: true, items: [{key: ca.crt, path: ca.crt}]}
-        - secret: {name: {{ include "quorate.tokenSecret" .root | quote }}, optional: true, items: [{key: admin, path: token}]}
+  {{- include "quorate.accessVolume" .root | nindent 2 }}
   {{- end }}
   {{- if .backups }}
   - name: backups

@@ -13,17 +13,7 @@ spec:
       template: {{- include "quorate.toolTemplate" (dict "root" . "script" (.Files.Get "files/backup.sh") "backups" true) | nindent 8 }}
 {{- if not .Values.backup.existingClaim }}
 ---
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  {{- include "quorate.metadata" (list . "-backups") | nindent 2 }}
-  annotations: {helm.sh/resource-policy: keep}
-spec:
-  accessModes: [ReadWriteOnce]
-  resources: {requests: {storage: {{ .Values.backup.size }}}}
-  {{- with .Values.backup.storageClass }}
-  storageClassName: {{ quote . }}
-  {{- end }}
+{{ include "quorate.keptClaim" (list . "-backups" .Values.backup) }}
 ---
 {{- $template := include "quorate.toolTemplate" (dict "root" . "script" "test -w /backups" "backups" true) }}
 # Most storage classes bind a claim only once a pod uses it, so --wait would last until the first backup.

@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.Yaml;
 final class ChartIT {
 
   private static final String OPTIONS =
-      "backup.enabled=true,restore.enabled=true,networkPolicy.enabled=true,podMonitor.enabled=true";
+      "backup.enabled=true,continuousBackup.enabled=true,restore.enabled=true,networkPolicy.enabled=true,podMonitor.enabled=true";
   private static final String EXISTING_SECRETS =
       "security.enabled=true,security.existingCertificateSecret=quorate-certificate,security.existingTokenSecret=quorate-clients";
 
@@ -119,7 +119,9 @@ final class ChartIT {
     "'security.enabled=true,security.allowUnsecured=true', set it to false",
     "env.UNSECURED_START=allow, the chart manages",
     "restore.file=backup, set all three",
-    "backup.keep=0, keep"
+    "backup.keep=0, keep",
+    "continuousBackup.keepFor=7, keepFor",
+    "'continuousBackup.enabled=true,continuousBackup.size=null', --reset-then-reuse-values"
   })
   void badValuesAreRefused(String values, String message) {
     Command refused = helm("template", CHART, "--set=" + values);
@@ -175,6 +177,43 @@ final class ChartIT {
                     .printed()))
         .containsEntry("Service/shop-quorate/spec/selector/app.kubernetes.io/instance", "shop")
         .containsEntry("Service/b-quorate/spec/selector/app.kubernetes.io/instance", "b");
+  }
+
+  @Test
+  void continuousBackupReachesASecuredClusterAndIsNotTakenForANode() {
+    Map<String, String> chart = render("quorate", EXISTING_SECRETS + "," + OPTIONS);
+    String pod = "Deployment/quorate-continuous/spec/template/";
+    String admitted = "NetworkPolicy/quorate/spec/ingress/0/from/1/podSelector/matchLabels/";
+
+    for (String label : List.of("app.kubernetes.io/name", "app.kubernetes.io/instance")) {
+      assertThat(chart.get(pod + "metadata/labels/" + label)).isNotNull().isEqualTo(chart.get(admitted + label));
+    }
+    assertThat(chart.get(pod + "metadata/labels/app.kubernetes.io/name"))
+        .isNotEqualTo(chart.get("Service/quorate/spec/selector/app.kubernetes.io/name"));
+    for (String name : List.of("backup", "tool")) {
+      String container = pod + "spec/containers/" + name;
+      assertThat(chart)
+          .containsEntry(container + "/env/QUORATE_URL/value", "https://quorate:8080")
+          .containsEntry(container + "/env/QUORATE_CA/value", "/access/ca.crt")
+          .containsEntry(container + "/env/QUORATE_TOKEN_FILE/value", "/access/token")
+          .containsEntry(container + "/volumeMounts/access/mountPath", "/access");
+    }
+    assertThat(chart)
+        .containsEntry(pod + "spec/volumes/access/projected/sources/1/secret/name", "quorate-clients");
+  }
+
+  @Test
+  void continuousBackupOutlivesTheReleaseAndDoesNotBlockADrain() {
+    assertThat(
+            helm("template", CHART, "--set=" + OPTIONS, "--show-only=templates/continuous-backup.yaml").printed())
+        .contains("helm.sh/resource-policy: keep")
+        .doesNotContain("emptyDir:");
+  }
+
+  /** With --reuse-values, an upgrade from an earlier chart gets none of the new defaults. */
+  @Test
+  void valuesOfAnEarlierChartSuffice() {
+    assertThat(render("quorate", "continuousBackup=null")).isEqualTo(render("quorate", "replicaCount=3"));
   }
 
   @Test
