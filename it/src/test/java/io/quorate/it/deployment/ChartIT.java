@@ -186,7 +186,9 @@ final class ChartIT {
     String admitted = "NetworkPolicy/quorate/spec/ingress/0/from/1/podSelector/matchLabels/";
 
     for (String label : List.of("app.kubernetes.io/name", "app.kubernetes.io/instance")) {
-      assertThat(chart.get(pod + "metadata/labels/" + label)).isNotNull().isEqualTo(chart.get(admitted + label));
+      assertThat(chart.get(pod + "metadata/labels/" + label))
+          .isNotNull()
+          .isEqualTo(chart.get(admitted + label));
     }
     assertThat(chart.get(pod + "metadata/labels/app.kubernetes.io/name"))
         .isNotEqualTo(chart.get("Service/quorate/spec/selector/app.kubernetes.io/name"));
@@ -199,13 +201,19 @@ final class ChartIT {
           .containsEntry(container + "/volumeMounts/access/mountPath", "/access");
     }
     assertThat(chart)
-        .containsEntry(pod + "spec/volumes/access/projected/sources/1/secret/name", "quorate-clients");
+        .containsEntry(
+            pod + "spec/volumes/access/projected/sources/1/secret/name", "quorate-clients");
   }
 
   @Test
   void continuousBackupOutlivesTheReleaseAndDoesNotBlockADrain() {
     assertThat(
-            helm("template", CHART, "--set=" + OPTIONS, "--show-only=templates/continuous-backup.yaml").printed())
+            helm(
+                    "template",
+                    CHART,
+                    "--set=" + OPTIONS,
+                    "--show-only=templates/continuous-backup.yaml")
+                .printed())
         .contains("helm.sh/resource-policy: keep")
         .doesNotContain("emptyDir:");
   }
@@ -213,7 +221,8 @@ final class ChartIT {
   /** With --reuse-values, an upgrade from an earlier chart gets none of the new defaults. */
   @Test
   void valuesOfAnEarlierChartSuffice() {
-    assertThat(render("quorate", "continuousBackup=null")).isEqualTo(render("quorate", "replicaCount=3"));
+    assertThat(render("quorate", "continuousBackup=null"))
+        .isEqualTo(render("quorate", "replicaCount=3"));
   }
 
   @Test

@@ -406,7 +406,8 @@ final class ComposeIT {
     String revision = leader().put("undo/key", "precious", "").revision();
     assertThat(leader().delete("undo/key", "").status()).isEqualTo(200);
 
-    project().compose(("run --rm backup revert undo/ --from backups --yes --at " + revision).split(" "));
+    project()
+        .compose(("run --rm backup revert undo/ --from backups --yes --at " + revision).split(" "));
 
     assertThat(value("undo/key")).contains("precious");
   }
