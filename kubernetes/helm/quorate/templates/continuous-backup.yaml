@@ -58,6 +58,8 @@ spec:
 workingDir: /var/lib/quorate
 env:
   {{- include "quorate.adminVariables" . | nindent 2 }}
+  # So that a command that revert prints can be pasted.
+  - {name: QUORATE_COMMAND, value: "kubectl -n {{ .Release.Namespace }} exec deploy/{{ include "quorate.name" . }}-continuous -- quorate"}
   # An emptyDir would block kubectl drain and the cluster autoscaler.
   - {name: TMPDIR, value: /var/lib/quorate}
 volumeMounts:
