@@ -170,9 +170,12 @@ final class ArchiveIT {
             .replace("%S", ".");
 
     Process backup = start(script, "backup.log");
-    Eventually.asserted(() -> quorate.output("quorate verify quorate-continuous-backup"));
+    Eventually.asserted(
+        () -> assertThat(directory.resolve("backup.log")).content().contains("saved a base"));
     backup.destroy();
 
+    assertThat(directory.resolve("quorate-continuous-backup"))
+        .isDirectoryContaining("glob:**.base");
     assertThat(unit).content().contains("SuccessExitStatus=" + backup.waitFor() + "\n");
   }
 

@@ -400,7 +400,8 @@ final class ComposeIT {
     String[] healthCheck =
         Stream.concat(
                 Stream.of("exec", "-T", "backup"),
-                backup.getConfig().getHealthcheck().getTest().stream().skip(1))
+                Objects.requireNonNull(backup.getConfig().getHealthcheck()).getTest().stream()
+                    .skip(1))
             .toArray(String[]::new);
     Eventually.asserted(START_LIMIT, () -> project().compose(healthCheck));
     String revision = leader().put("undo/key", "precious", "").revision();
