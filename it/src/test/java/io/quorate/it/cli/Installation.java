@@ -14,7 +14,7 @@ import java.util.Map;
  * The archive, unpacked outside the checkout in a path with spaces, and linked from a folder on
  * PATH.
  */
-final class Installation {
+public final class Installation {
   static final Path ARCHIVES = Path.of("../cli/target").toAbsolutePath();
   static final String NAME = "quorate-" + Jars.VERSION;
 
@@ -22,7 +22,7 @@ final class Installation {
   private final Path home;
   private final Map<String, String> variables = new HashMap<>(Access.commandEnvironment());
 
-  Installation(Path directory) throws IOException {
+  public Installation(Path directory) throws IOException {
     this.directory = directory;
     Path unpacked = Files.createDirectory(directory.resolve("my programs"));
     Command.output(
@@ -44,12 +44,12 @@ final class Installation {
     return home;
   }
 
-  void set(String variable, String value) {
+  public void set(String variable, String value) {
     variables.put(variable, value);
   }
 
   /** A shell script that can call {@code quorate}. Standard error is merged into its output. */
-  ProcessBuilder script(String text) {
+  public ProcessBuilder script(String text) {
     return Jars.builder(List.of("bash", "-c", text), variables)
         .directory(directory.toFile())
         .redirectErrorStream(true);

@@ -14,7 +14,7 @@ import org.opentest4j.TestAbortedException;
  * A small file system in memory. Mounting it needs root, or {@code CI=true} and sudo without a
  * password. Otherwise the test is skipped.
  */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
 
   private static final int FREE_BYTES = 4096;
 
@@ -25,9 +25,11 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /**
+   * Mounts an empty disk.
+   *
    * @param mountPoint a path that does not exist yet
    */
-  static SmallDisk mount(Path mountPoint, int megabytes) {
+  public static SmallDisk mount(Path mountPoint, int megabytes) {
     Unchecked.run(() -> Files.createDirectory(mountPoint));
     String size = "size=" + megabytes + "m";
     if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", mountPoint.toString())) {
@@ -62,7 +64,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Fills the disk, except for one page. */
-  void fill() {
+  public void fill() {
     try (RandomAccessFile ballast = new RandomAccessFile(ballast().toFile(), "rw")) {
       byte[] block = new byte[FREE_BYTES];
       while (Files.getFileStore(mountPoint).getUsableSpace() > FREE_BYTES) {
@@ -74,7 +76,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Frees the space that {@link #fill} used. */
-  void freeSpace() {
+  public void freeSpace() {
     Unchecked.run(() -> Files.deleteIfExists(ballast()));
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * The server jars of earlier releases: from the folder in {@code -Dquorate.releases}, or else built
  * from Git history. Without either, tests are skipped, or fail with {@code -Dit.docker=required}.
  */
-final class ReleasedJars implements BeforeAllCallback {
+public final class ReleasedJars implements BeforeAllCallback {
 
   private static final Path BUILDS = Path.of("target", "releases").toAbsolutePath();
 

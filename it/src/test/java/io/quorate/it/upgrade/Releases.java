@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 
 /** A cluster with disks, in which each node runs this release or an earlier one. */
-final class Releases {
+public final class Releases {
 
   /** Which jar a node is run from. */
-  enum Release {
+  public enum Release {
     /** Has neither elections nor membership changes. */
     V0_1("b189245"),
     V0_2("c5182e6"),
@@ -43,7 +43,7 @@ final class Releases {
       return compareTo(V1_4) >= 0;
     }
 
-    Path jar() {
+    public Path jar() {
       return this == THIS ? Jars.SERVER : ReleasedJars.of(commit);
     }
   }
@@ -61,7 +61,7 @@ final class Releases {
     return start(nodes, leader, followers, PLAN);
   }
 
-  static Cluster start(Nodes nodes, Release leader, Release followers, ClusterPlan plan) {
+  public static Cluster start(Nodes nodes, Release leader, Release followers, ClusterPlan plan) {
     List<NodeHandle> followerNodes = new ArrayList<>();
     for (int number = 1; number <= plan.followers(); number++) {
       ProcessNode node = node(nodes, "follower-" + number, followers, plan.variablesOfFollower());
@@ -75,7 +75,7 @@ final class Releases {
   }
 
   /** Starts a node with a disk. */
-  static ProcessNode node(
+  public static ProcessNode node(
       Nodes nodes, String name, Release release, Map<String, String> variables) {
     DiskDirectory disk = new DiskDirectory(nodes.directory().resolve(name + ".disk"));
     ProcessNode node = nodes.unstarted(name, variables, disk);

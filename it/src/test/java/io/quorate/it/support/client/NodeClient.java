@@ -233,9 +233,12 @@ public final class NodeClient implements WriteTarget {
     for (int name = 0; name < headers.length; name += 2) {
       request = request.withHeader(headers[name], headers[name + 1]);
     }
-    if (forwarding) {
-      request = request.withHeader("Follower-Writes", "forward");
-    }
+    return send(request);
+  }
+
+  /** Sends any request, and returns the response whatever its status. */
+  public Response send(Request given) {
+    Request request = forwarding ? given.withHeader("Follower-Writes", "forward") : given;
     Transport transport =
         ownTransport != null
             ? ownTransport
@@ -247,7 +250,7 @@ public final class NodeClient implements WriteTarget {
       if (Thread.currentThread().isInterrupted()) {
         throw new AssertionError("interrupted while waiting for " + url, noResponse);
       }
-      throw new UncheckedIOException(method + " " + url + path, noResponse);
+      throw new UncheckedIOException(request.method() + " " + url + request.target(), noResponse);
     }
   }
 }
