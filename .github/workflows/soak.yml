@@ -60,6 +60,8 @@ jobs:
             arguments: verify -pl it -Dtest=none -Dit.test=CrashRoundsIT -Dquorate.rounds=200
           - name: failovers
             arguments: verify -pl it -Dtest=none -Dit.test=ContainerFailoverIT -Dquorate.rounds=200
+          - name: undo
+            arguments: verify -pl it -Dtest=none -Dit.test=UndoRoundsIT -Dquorate.rounds=200
           - name: strains
             arguments: verify -pl it -Dtest=none -Dit.test=StrainIT -Dquorate.strainMinutes=30
     steps:
