@@ -37,6 +37,9 @@ public final class Cluster implements AutoCloseable {
   /** A frozen node is left after this time, about when the others have replaced it. */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(1);
 
+  /** Just after an election, the follower that has some writes may not serve them yet. */
+  private static final Duration FOLLOWER_WAIT = Duration.ofSeconds(3);
+
   private final Transport transport;
   private final Router router;
   private final Duration timeout;
@@ -139,27 +142,39 @@ public final class Cluster implements AutoCloseable {
    */
   public WriteStream watch(LeaderStatus leader, Revision after, Selection keys)
       throws ClusterException, WritesGoneException, InterruptedException {
+    long deadlineNanos = System.nanoTime() + FOLLOWER_WAIT.toNanos();
     WritesGoneException gone;
     try {
       return watch(leader.contact().url(), after, keys);
     } catch (WritesGoneException atContact) {
       gone = atContact;
     }
-    for (NodeReport follower : router.followersOf(leader.contact())) {
-      JsonObject status = follower.status();
-      long delivers =
-          Math.min(status.getLong("confirmed_version", 0), status.getLong("applied_version", 0));
-      if (status.getLong("epoch", 0) == leader.epoch() && delivers > after.version()) {
+    while (true) {
+      boolean undecided = false;
+      for (NodeReport follower : router.followersOf(leader.contact())) {
         try {
-          return watch(follower.url(), after, keys);
+          if (canServe(follower, leader, after)) {
+            return watch(follower.url(), after, keys);
+          }
+          undecided = true;
         } catch (WritesGoneException atFollower) {
           gone = atFollower.start().version() < gone.start().version() ? atFollower : gone;
         } catch (ClusterException unavailable) {
-          // To wait for this follower would only lengthen the gap.
+          undecided = true;
         }
       }
+      if (!undecided || System.nanoTime() - deadlineNanos >= 0) {
+        throw gone;
+      }
+      Thread.sleep(RETRY_PAUSE.toMillis());
     }
-    throw gone;
+  }
+
+  private static boolean canServe(NodeReport follower, LeaderStatus leader, Revision after) {
+    JsonObject status = follower.status();
+    long published =
+        Math.min(status.getLong("confirmed_version", 0), status.getLong("applied_version", 0));
+    return status.getLong("epoch", 0) == leader.epoch() && published > after.version();
   }
 
   private WriteStream watch(NodeUrl node, Revision after, Selection keys)
