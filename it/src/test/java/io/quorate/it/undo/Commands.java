@@ -38,7 +38,7 @@ final class Commands {
 
   /**
    * Runs a command that may be repeated. A busy machine can cause an election, after which such a
-   * command asks to be run again. No other failure is retried.
+   * command says to run it again. No other failure is retried.
    */
   static CommandRun runUnderOneLeader(Cluster cluster, Object... arguments) {
     return Eventually.present(

@@ -7,7 +7,8 @@ import io.quorate.core.data.Revision;
 /**
  * The status of a leader that holds its read lease.
  *
- * @param contact the node that was asked: the leader, or a follower that has forwarded the request
+ * @param contact the node that has responded: the leader, or a follower that has forwarded the
+ *     request
  * @param clusterId empty until the nodes have agreed on one
  */
 public record LeaderStatus(

@@ -4,8 +4,8 @@ import io.quorate.log.record.GrowableBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * A leader's confirmed version, with the times of the request for it. Writes carry no time, so
- * marks are all that relates them to a clock: the wall clock of the backup's machine.
+ * A leader's confirmed version, with the times of the request for it. Writes have no time, so marks
+ * are all that relates them to a clock: the wall clock of the backup's machine.
  *
  * @param sentMillis every later version was confirmed after this time
  * @param receivedMillis this version was confirmed before this time

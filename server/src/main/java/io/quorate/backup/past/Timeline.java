@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** All that is known of a cluster's past: runs of writes, with gaps between them. Immutable. */
 public final class Timeline {
 
-  /** Nothing is known without a backup, until the nodes are asked. */
+  /** Nothing is known without a backup, apart from what the nodes have. */
   public static final Timeline EMPTY = new Timeline(List.of(), List.of(), null);
 
   /**
