@@ -726,6 +726,21 @@
         <test.excludedTags/>
         <test.locale>${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</test.locale>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <quorate.seeds>100</quorate.seeds>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>many-seeds</id>

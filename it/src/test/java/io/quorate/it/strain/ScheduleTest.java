@@ -26,7 +26,7 @@ final class ScheduleTest {
   }
 
   @Test
-  void runsOfOneRoundTogetherHaveEveryStrain() {
+  void anyStrainCanBeInTheFirstRound() {
     Set<StrainKind> drawn = EnumSet.noneOf(StrainKind.class);
     for (int seed = 0; seed < 30; seed++) {
       drawn.addAll(new Schedule("", new SplittableRandom(seed)).next());
