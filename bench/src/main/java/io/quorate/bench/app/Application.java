@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -217,9 +218,14 @@ public final class Application implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the rate until the first thread ends. After that the load is no longer complete, and a
+   * single thread that pauses between its attempts would lower the rate of all.
+   */
   private double repeat(int threads, Duration length, Runnable step)
       throws ExecutionException, InterruptedException {
     LongAdder steps = new LongAdder();
+    CompletableFuture<Double> perSecond = new CompletableFuture<>();
     long startNanos = System.nanoTime();
     runAll(
         threads,
@@ -228,8 +234,9 @@ public final class Application implements AutoCloseable {
             step.run();
             steps.increment();
           } while (System.nanoTime() - startNanos < length.toNanos());
+          perSecond.complete(steps.sum() * 1e9 / (System.nanoTime() - startNanos));
         });
-    return steps.sum() * 1e9 / (System.nanoTime() - startNanos);
+    return perSecond.get();
   }
 
   private void runAll(int copies, Runnable task) throws ExecutionException, InterruptedException {
