@@ -24,7 +24,6 @@ import io.quorate.bench.tools.ToolOutput;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -62,22 +61,28 @@ public final class Experiments {
    */
   static void measure(
       List<Experiment> experiments, Bench bench, Set<Row> requested, Results results) {
+    // Reported first, because a run with a skipped row may be of no use, and takes an hour.
     for (Experiment experiment : experiments) {
-      Set<Row> wanted = EnumSet.noneOf(Row.class);
-      for (Row row : experiment.rows()) {
-        if (requested.contains(row)) {
-          String missing = missing(row);
-          if (missing == null) {
-            wanted.add(row);
-          } else {
-            results.add(Result.skipped(row, missing));
-          }
+      for (Row row : pendingRows(experiment, requested, results)) {
+        String missing = missing(row);
+        if (missing != null) {
+          results.add(Result.skipped(row, missing));
         }
       }
+    }
+    for (Experiment experiment : experiments) {
+      Set<Row> wanted = pendingRows(experiment, requested, results);
       if (!wanted.isEmpty()) {
         measure(experiment, bench, wanted, results);
       }
     }
+  }
+
+  /** The requested rows of an experiment that have no outcome yet. */
+  private static Set<Row> pendingRows(Experiment experiment, Set<Row> requested, Results results) {
+    Set<Row> rows = results.remaining(requested);
+    rows.retainAll(experiment.rows());
+    return rows;
   }
 
   private static void measure(
