@@ -1,5 +1,6 @@
 package io.quorate.bench.publish;
 
+import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
 final class Blocks {
   private static final String WITH_VARIANTS =
       """
-      `batch`, `backoff` and `shared` name a [variant](measuring.md#workloads) in which the other system's application does what
-      Quorate's client does by itself. Each row counts the other system's fastest way.
+      `batch`, `backoff` and `shared` name a [variant](measuring.md#workloads) in which the other system's application imitates
+      what Quorate's client does by itself. `backoff` has the same pauses, but does not queue the threads that conflict. Each
+      row counts the other system's fastest way.
       """;
 
   private static final String WITHOUT_VARIANTS =
@@ -74,7 +76,16 @@ final class Blocks {
             + largeStoreKeys(run)
             + " keys.\n"
             + PeerVersions.sentence(run)
-            + "\n");
+            + "\n"
+            + headlineNotes(run));
+  }
+
+  /** What a reader of the README needs to know about the other systems in its table. */
+  private static String headlineNotes(PublishedRun run) {
+    String transferPeer = run.comparison(Row.TRANSFER).operands().peer();
+    boolean backoff = transferPeer.contains(Load.TRANSFER_WITH_BACKOFF.variant());
+    return (run.hasZooKeeper() ? "ZooKeeper's reads can be stale.\n" : "")
+        + (backoff ? "`backoff` means pauses after a conflict, as in Quorate's client.\n" : "");
   }
 
   private static String largeStoreKeys(PublishedRun run) {

@@ -57,6 +57,15 @@ final class GeneratorTest {
   }
 
   @Test
+  void readmeExplainsAVariantThatItsTableNames() {
+    json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "3.6.0");
+    assertThat(headline()).doesNotContain("backoff");
+    json.withObject("/rows/" + List.of(Row.values()).indexOf(Row.TRANSFER) + "/operands")
+        .put("peer", "etcd (jetcd, backoff)");
+    assertThat(headline()).contains("| etcd (jetcd, backoff) |", "`backoff` means");
+  }
+
+  @Test
   void readmeRefusesAPeerWithoutAVersion() {
     json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "of unknown version");
 
