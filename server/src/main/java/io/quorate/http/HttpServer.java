@@ -15,8 +15,6 @@ import io.quorate.audit.WriteAttribution;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.RequestKind;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.ForwardQueues;
 import io.quorate.http.forward.Forwarding;
@@ -34,7 +32,6 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves a node's replica over HTTP/1.1. */
@@ -186,13 +183,6 @@ public final class HttpServer {
   /** The latencies of the writes that this node has completed, for each quorum. */
   public Collection<DurationCounts> writeLatencies() {
     return budgets.counts().writes().values();
-  }
-
-  /** The number of reads of a key that this node has served. */
-  public long servedReads() {
-    return Stream.of(RequestOutcome.OK, RequestOutcome.NOT_MODIFIED, RequestOutcome.NOT_FOUND)
-        .mapToLong(outcome -> budgets.counts().responses(RequestKind.READ, outcome))
-        .sum();
   }
 
   private void dispatchToCurrentRole(Exchange exchange) {

@@ -1,6 +1,8 @@
 package io.quorate.node;
 
 import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.local.LocalIoHandler;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -26,12 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,34 +50,29 @@ final class FailoverRehearsal {
   private static final List<Integer> PORTS = List.of(1, 2, 3);
   private static final String KEY_PATH = "/v1/kv/key";
   private static final String BATCH = "[{\"op\":\"put\",\"key\":\"key\",\"value\":\"value\"}]";
-  private static final long TIMEOUT_NANOS =
-      TimeUnit.MINUTES.toNanos(1) + RehearsalThrottle.MAX_PAUSED_NANOS;
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long RETRY_MILLIS = 50;
-  private static final long MIN_FREE_HEAP_BYTES = 16 << 20;
 
   /** With less heap or direct memory, as in a container of 256 MiB, a node has none to spare. */
   private static final long MIN_MEMORY_LIMIT_BYTES = 128 << 20;
 
-  private final Supplier<RehearsalPace> pace;
+  /** Completes when the throwaway nodes have stopped, unless it is cancelled before. */
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
 
   /** What has stopped the core of a throwaway node. */
   private volatile @Nullable Throwable bug;
 
-  /**
-   * Not the real node's, which class loading would stall. Only one, as each takes a buffer arena.
-   */
-  private final EventLoop loop;
+  /** One for all nodes, because each loop takes a buffer arena. */
+  private final EventLoop loop =
+      new SingleThreadIoEventLoop(null, THREADS, LocalIoHandler.newFactory());
 
   private final LeaderConnections connections =
       new LeaderConnections(
           InProcessChannels.Client.class, Credentials.UNSECURED, List.of(), TIMEOUT_NANOS, 1);
 
-  private FailoverRehearsal(Supplier<RehearsalPace> pace) {
-    this.pace = pace;
-    RehearsalThrottle throttle = new RehearsalThrottle(pace, RehearsalThrottle::sleep);
-    this.loop = new ThrottledEventLoop(THREADS, throttle::pauseAfter);
-  }
+  private FailoverRehearsal() {}
 
   /** Whether this JVM is set up for a long life, and with enough memory. */
   static boolean suitsThisJvm() {
@@ -88,25 +83,14 @@ final class FailoverRehearsal {
     return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
   }
 
-  static CompletionStage<Boolean> startIfAutomatic(
-      NodeConfig real, Failover failover, Supplier<RehearsalPace> pace) {
-    return failover.isAutomatic() ? start(real, pace) : CompletableFuture.completedFuture(false);
+  /** Starts in the background. Cancelling the result ends the rehearsal after its current step. */
+  static CompletableFuture<Void> start(NodeConfig real) {
+    FailoverRehearsal rehearsal = new FailoverRehearsal();
+    THREADS.newThread(() -> rehearsal.run(real.forwardsToLeader())).start();
+    return rehearsal.ended;
   }
 
-  /** Starts a {@link RehearsalTrigger.Attempt} in the background, if it fits into the heap. */
-  static CompletionStage<Boolean> start(NodeConfig real, Supplier<RehearsalPace> pace) {
-    Runtime jvm = Runtime.getRuntime();
-    long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-    if (freeBytes < MIN_FREE_HEAP_BYTES) {
-      return CompletableFuture.completedFuture(false);
-    }
-    return CompletableFuture.supplyAsync(
-        () -> new FailoverRehearsal(pace).run(real.forwardsToLeader()),
-        task -> THREADS.newThread(task).start());
-  }
-
-  /** Returns false if the rehearsal was abandoned. A failed one is not worth repeating. */
-  private boolean run(boolean forwards) {
+  private void run(boolean forwards) {
     MutedThreads muted = new MutedThreads(THREAD_PREFIX, Fatal.LOGGER_NAME);
     Closeable nodes = () -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     try (muted;
@@ -118,23 +102,23 @@ final class FailoverRehearsal {
       writeUntilConfirmed(HttpMethod.POST, "/v1/batch", BATCH);
       stopLeader.run();
       writeUntilConfirmed(HttpMethod.PUT, KEY_PATH, "");
-    } catch (CancellationException abandoned) {
-      return false;
     } catch (Exception | LinkageError failure) {
-      LOG.debug("the failover rehearsal failed, so the first failover may be slower", failure);
+      LOG.debug(
+          "the failover rehearsal did not finish, so the first failover may be slower", failure);
+    } finally {
+      ended.complete(null);
     }
-    return true;
   }
 
-  private void abandonIfStopped() {
-    if (pace.get() == RehearsalPace.STOPPED) {
-      throw new CancellationException();
+  private void abandonIfCancelled() {
+    if (ended.isCancelled()) {
+      throw new CancellationException("the node cannot wait longer");
     }
   }
 
   /** Returns the action that stops the node. */
   private Runnable startNode(int port, boolean forwards) throws InvalidVariableException {
-    abandonIfStopped();
+    abandonIfCancelled();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
     // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
@@ -179,7 +163,7 @@ final class FailoverRehearsal {
 
   private void writeUntilConfirmed(HttpMethod method, String target, String body) throws Exception {
     for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
-      abandonIfStopped();
+      abandonIfCancelled();
       if (bug != null) {
         throw new ExecutionException(bug);
       }

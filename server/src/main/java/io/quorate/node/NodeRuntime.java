@@ -43,7 +43,6 @@ import io.quorate.replication.CatchUpMonitor;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.LeaderSearch;
-import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.rollback.RollbackArchive;
 import java.io.IOException;
@@ -137,11 +136,7 @@ final class NodeRuntime {
                             + " is not available on this machine; takes auto or nio"));
     Addresses configured = Addresses.of(config, config.port());
     Credentials credentials = credentials(config, configured);
-    boolean mayRehearse =
-        config.dataDirectory().isPresent()
-            && Fatal.ownsProcess()
-            && FailoverRehearsal.suitsThisJvm();
-    StartupRehearsal rehearsal = mayRehearse ? StartupRehearsal.runIfNew(config) : null;
+    StartupRehearsal.runIfNew(config);
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
     NodeScope.onClose(credentials::close);
     NodeScope.onClose(() -> close(loops));
@@ -172,7 +167,6 @@ final class NodeRuntime {
               toLeader,
               listening,
               startedNanos,
-              rehearsal,
               failureHandler);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
@@ -210,7 +204,6 @@ final class NodeRuntime {
       LeaderConnections toLeader,
       Channel listening,
       long startedNanos,
-      @Nullable StartupRehearsal rehearsal,
       Consumer<Throwable> failureHandler)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
@@ -251,16 +244,6 @@ final class NodeRuntime {
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     AtomicBoolean stopping = new AtomicBoolean();
-    Consumer<Replica> onRole = http::serve;
-    if (rehearsal != null) {
-      onRole =
-          onRole.andThen(
-              new RehearsalTrigger(
-                  owner,
-                  () -> state.lastVersion() + http.servedReads(),
-                  rehearsal.orElse(
-                      pace -> FailoverRehearsal.startIfAutomatic(config, failover, pace))));
-    }
     NodeDriver driver =
         new NodeDriver(
             identity,
@@ -281,7 +264,7 @@ final class NodeRuntime {
             config.settings(),
             config.linkConnections(),
             random.nextLong(),
-            onRole,
+            http::serve,
             bug -> {
               stopping.set(true);
               try {

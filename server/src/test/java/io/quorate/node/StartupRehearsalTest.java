@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.node.config.Environment;
@@ -11,15 +12,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class StartupRehearsalTest {
   @TempDir private Path data = Path.of("");
-  private Supplier<RehearsalPace> pace = () -> RehearsalPace.FULL;
-  private int laterAttempts;
 
   @Test
   void onlyTheFirstStartWaits() throws Exception {
@@ -44,49 +41,19 @@ final class StartupRehearsalTest {
   }
 
   @Test
-  void rehearsalThatOutlastsTheLimitStopsBeforeTheNextBegins() {
-    CompletableFuture<Boolean> slow = new CompletableFuture<>();
-    CompletionStage<Boolean> next = attemptAfter(slow);
-    assertThat(pace.get()).isEqualTo(RehearsalPace.STOPPED);
-    assertThat(laterAttempts).isZero();
+  void rehearsalThatOutlastsTheLimitIsCancelled() {
+    CompletableFuture<Void> slow = new CompletableFuture<>();
 
-    slow.complete(false);
+    StartupRehearsal.await(slow, Duration.ofMillis(1));
 
-    assertThat(laterAttempts).isOne();
-    assertThat(next).isCompletedWithValue(true);
+    assertThat(slow).isCancelled();
   }
 
   @Test
-  void declinedRehearsalIsLeftForLater() {
-    assertThat(attemptAfter(CompletableFuture.completedFuture(false))).isCompletedWithValue(true);
-    assertThat(laterAttempts).isOne();
-  }
+  void failedRehearsalNeitherDelaysNorFailsTheStart() {
+    CompletableFuture<Void> failed = CompletableFuture.failedFuture(new IllegalStateException());
 
-  @Test
-  void finishedOrFailedRehearsalIsNotRepeated() {
-    assertThat(attemptAfter(CompletableFuture.completedFuture(true))).isCompletedWithValue(true);
-    assertThat(attemptAfter(CompletableFuture.failedFuture(new IllegalStateException())))
-        .isCompletedWithValue(true);
-    assertThat(laterAttempts).isZero();
-  }
-
-  private CompletionStage<Boolean> attemptAfter(CompletableFuture<Boolean> outcome) {
-    RehearsalTrigger.Attempt later =
-        allowed -> {
-          laterAttempts++;
-          return CompletableFuture.completedFuture(true);
-        };
-    return run(outcome).orElse(later).start(() -> RehearsalPace.REDUCED);
-  }
-
-  private StartupRehearsal run(CompletableFuture<Boolean> outcome) {
-    return StartupRehearsal.run(
-        allowed -> {
-          assertThat(allowed.get()).isEqualTo(RehearsalPace.FULL);
-          pace = allowed;
-          return outcome;
-        },
-        Duration.ofMillis(1));
+    assertThatNoException().isThrownBy(() -> StartupRehearsal.await(failed, Duration.ofDays(1)));
   }
 
   private boolean appliesWith(Map<String, String> settings) throws InvalidVariableException {

@@ -78,7 +78,7 @@ final class ImageIT {
     assertThat(strict.getStdout().lines())
         .as("the cache has the classes of a follower and of its rehearsal")
         .anyMatch(line -> line.endsWith(".ReplicationResponse source: shared objects file"))
-        .anyMatch(line -> line.endsWith(".ThrottledEventLoop source: shared objects file"));
+        .anyMatch(line -> line.endsWith(".InProcessChannels$Server source: shared objects file"));
   }
 
   private static List<String> publishedAt(ContainerNode node) {

@@ -32,7 +32,7 @@ final class FailoverRehearsalIT {
   @TempDir private Path classLogs = Path.of("");
 
   @Test
-  void newNodesRehearseBeforeTheyJoinAndRestartedNodesAfterwards() throws IOException {
+  void onlyNewNodesRehearseAndDoSoBeforeTheyJoin() throws IOException {
     // This read lease is not shortened, so a busy machine causes no election before the kill.
     ProcessCluster cluster =
         nodes.processes(
@@ -40,8 +40,6 @@ final class FailoverRehearsalIT {
                 .withElections()
                 .everywhere("LEASE_MS", "2500")
                 .everywhere("_JAVA_OPTIONS", jvmOptions()));
-    ProcessNode restarted = cluster.follower(2);
-    List<ProcessNode> followers = List.of(cluster.follower(1), restarted);
     Eventually.asserted(
         () ->
             assertThat(cluster.leader().client().put("real", "value", "w=all").status())
@@ -49,11 +47,14 @@ final class FailoverRehearsalIT {
     assertThat(rehearsedBeforeJoining(cluster.leader())).as("new leader").isTrue();
     assertThat(rehearsedBeforeJoining(cluster.follower(1))).as("new follower").isTrue();
 
-    restarted.kill();
-    restarted.start();
-    assertThat(rehearsedBeforeJoining(restarted)).as("restarted follower").isFalse();
+    assertFailoverLoadsFewClasses(
+        cluster.leader(), List.of(cluster.follower(1), cluster.follower(2)));
 
-    assertFailoverLoadsFewClasses(cluster.leader(), followers);
+    ProcessNode restarted = cluster.leader();
+    restarted.start();
+    assertThat(loadedClasses(restarted))
+        .anyMatch(line -> line.contains("NodeLogContext"))
+        .noneMatch(line -> line.contains("InProcessChannels"));
   }
 
   private void assertFailoverLoadsFewClasses(ProcessNode leader, List<ProcessNode> followers)
