@@ -26,6 +26,9 @@ public final class BuildComparison {
   private static final Duration SLACK = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(50);
 
+  /** Twice the limit of one cluster, because two share the cores. */
+  private static final Duration MAX_WARM_UP = Duration.ofMinutes(3);
+
   /**
    * @param cold the first period of load on new nodes
    * @param warm a period after the warm-up
@@ -69,7 +72,8 @@ public final class BuildComparison {
         length -> {
           Turn.Pair pair = loadBoth(ours, theirs, length);
           return pair.own().perSecond() + pair.other().perSecond();
-        });
+        },
+        MAX_WARM_UP);
     return new Round(cold, loadBoth(ours, theirs, period));
   }
 

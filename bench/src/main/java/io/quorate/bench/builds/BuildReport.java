@@ -7,7 +7,6 @@ import io.quorate.charts.Numbers;
 import io.quorate.charts.json.Json;
 import io.quorate.command.table.Table;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -15,6 +14,11 @@ import java.util.stream.Stream;
 public final class BuildReport {
   private static final String SCHEMA = "quorate-builds-1";
   private static final int RATIO_DIGITS = 3;
+
+  private static final String RATE = "operations/s";
+  private static final String LEADER_CPU = "leader's CPU, µs per operation";
+  private static final String CLUSTER_CPU = "all nodes' CPU, µs per operation";
+  private static final String COMPILER_CPU = "all compilers' CPU, µs per operation";
 
   /**
    * @param own the median of this build's rounds
@@ -35,15 +39,18 @@ public final class BuildReport {
   BuildReport(long periodSeconds, List<Round> rounds) {
     this.periodSeconds = periodSeconds;
     this.rounds = List.copyOf(rounds);
-    this.lines = Stream.concat(lines("cold", Round::cold), lines("warm", Round::warm)).toList();
-  }
-
-  private Stream<Line> lines(String nodes, Function<Round, Turn.Pair> period) {
-    List<Turn.Pair> pairs = rounds.stream().map(period).toList();
-    return Stream.of(
-        line(nodes, "operations/s", pairs, Turn::perSecond),
-        line(nodes, "leader's CPU, µs per operation", pairs, Turn::leaderMicros),
-        line(nodes, "all nodes' CPU, µs per operation", pairs, Turn::clusterMicros));
+    List<Turn.Pair> cold = rounds.stream().map(Round::cold).toList();
+    List<Turn.Pair> warm = rounds.stream().map(Round::warm).toList();
+    // Warm compilers may use no time at all, and so have no ratio.
+    this.lines =
+        List.of(
+            line("cold", RATE, cold, Turn::perSecond),
+            line("cold", LEADER_CPU, cold, Turn::leaderMicros),
+            line("cold", CLUSTER_CPU, cold, Turn::clusterMicros),
+            line("cold", COMPILER_CPU, cold, Turn::compilerMicros),
+            line("warm", RATE, warm, Turn::perSecond),
+            line("warm", LEADER_CPU, warm, Turn::leaderMicros),
+            line("warm", CLUSTER_CPU, warm, Turn::clusterMicros));
   }
 
   private static Line line(
@@ -80,7 +87,8 @@ public final class BuildReport {
         + rounds.size()
         + " rounds loads new nodes for "
         + periodSeconds
-        + " s (cold), and again after a warm-up (warm).\n";
+        + " s (cold), and again after a warm-up (warm).\n"
+        + "The value of each build is the median of its rounds. The nodes' CPU time excludes their JIT compilers.\n";
   }
 
   private static String interval(RatioEstimate ratio) {

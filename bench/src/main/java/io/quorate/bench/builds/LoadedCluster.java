@@ -3,10 +3,11 @@ package io.quorate.bench.builds;
 import io.quorate.bench.app.Application;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.ProcFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import site.ycsb.WorkloadException;
 
@@ -44,32 +45,32 @@ final class LoadedCluster implements AutoCloseable {
 
   Turn run(Application.Load load, Duration length)
       throws CommandException, ExecutionException, InterruptedException {
-    double leaderBefore = cpuSeconds(leader);
-    double clusterBefore = clusterCpuSeconds();
+    List<CpuTime> before = cpuTimes();
     long startNanos = System.nanoTime();
     double perSecond = application.run(load, length);
     double operations = perSecond * (System.nanoTime() - startNanos) / 1e9;
-    Turn turn =
-        new Turn(
-            perSecond,
-            (cpuSeconds(leader) - leaderBefore) * MICROS_PER_SECOND / operations,
-            (clusterCpuSeconds() - clusterBefore) * MICROS_PER_SECOND / operations);
+    List<CpuTime> after = cpuTimes();
     if (bench.statusNumber(leaderUrl, "epoch") != epoch) {
       throw CommandException.failed("a cluster held an election: measure on an idle machine");
     }
-    return turn;
-  }
-
-  private double clusterCpuSeconds() throws CommandException {
-    double seconds = 0;
-    for (int node = 0; node < nodes.urls().size(); node++) {
-      seconds += cpuSeconds(node);
+    double clusterSeconds = 0;
+    double compilerSeconds = 0;
+    for (int node = 0; node < after.size(); node++) {
+      clusterSeconds += after.get(node).otherSecondsSince(before.get(node));
+      compilerSeconds += after.get(node).compilerSecondsSince(before.get(node));
     }
-    return seconds;
+    double leaderSeconds = after.get(leader).otherSecondsSince(before.get(leader));
+    double scale = MICROS_PER_SECOND / operations;
+    return new Turn(
+        perSecond, leaderSeconds * scale, clusterSeconds * scale, compilerSeconds * scale);
   }
 
-  private double cpuSeconds(int node) throws CommandException {
-    return ProcFile.cpuSeconds(nodes.processes(node).get(0).pid());
+  private List<CpuTime> cpuTimes() throws CommandException {
+    List<CpuTime> times = new ArrayList<>();
+    for (int node = 0; node < nodes.urls().size(); node++) {
+      times.add(CpuTime.of(nodes.processes(node).get(0).pid()));
+    }
+    return times;
   }
 
   @Override

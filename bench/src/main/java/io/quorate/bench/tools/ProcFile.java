@@ -4,6 +4,8 @@ import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -37,16 +39,32 @@ public final class ProcFile {
   }
 
   static double compilerSeconds(long pid) {
-    double seconds = 0;
+    return compilerSecondsByThread(pid).values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  /** CPU time of each running JIT compiler of a JVM, by the ID of its thread. */
+  public static Map<String, Double> compilerSecondsByThread(long pid) {
+    Map<String, Double> seconds = new HashMap<>();
     try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
       for (Path thread : threads) {
-        String stat = Files.readString(thread.resolve("stat"));
-        seconds += stat.contains(" CompilerThre") ? cpuSeconds(stat) : 0;
+        String stat = threadStat(thread);
+        if (stat.contains(" CompilerThre")) {
+          seconds.put(thread.getFileName().toString(), cpuSeconds(stat));
+        }
       }
     } catch (IOException | CommandException ended) {
       // A process that has ended compiles nothing.
     }
     return seconds;
+  }
+
+  /** Empty if the thread has ended. */
+  private static String threadStat(Path thread) {
+    try {
+      return Files.readString(thread.resolve("stat"));
+    } catch (IOException ended) {
+      return "";
+    }
   }
 
   /** Whether {@code /proc} is available. */

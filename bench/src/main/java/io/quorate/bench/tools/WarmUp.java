@@ -9,7 +9,7 @@ import java.util.function.DoubleSupplier;
 /** Loads servers until they have compiled their code, so that the JIT compiler is not measured. */
 public final class WarmUp {
   private static final Duration WINDOW = Duration.ofSeconds(2);
-  private static final int MAX_WINDOWS = 45;
+  private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(90);
 
   /** How many windows are compared with as many before them: a single one is too uneven. */
   private static final int COMPARED = 3;
@@ -31,13 +31,19 @@ public final class WarmUp {
    * quiet, or for 90 seconds. Returns how long it ran.
    */
   public static Duration run(Load load) throws CommandException {
-    return run(load, ProcFile::compilerSeconds);
+    return run(load, DEFAULT_LIMIT);
   }
 
-  static Duration run(Load load, DoubleSupplier compilerSeconds) throws CommandException {
+  /** As {@link #run(Load)}, with another limit than 90 seconds. */
+  public static Duration run(Load load, Duration limit) throws CommandException {
+    return run(load, limit, ProcFile::compilerSeconds);
+  }
+
+  static Duration run(Load load, Duration limit, DoubleSupplier compilerSeconds)
+      throws CommandException {
     List<Double> rates = new ArrayList<>();
     boolean compiling = true;
-    while (rates.size() < MAX_WINDOWS && (compiling || isGrowing(rates))) {
+    while (rates.size() < limit.dividedBy(WINDOW) && (compiling || isGrowing(rates))) {
       double before = compilerSeconds.getAsDouble();
       rates.add(load.perSecond(WINDOW));
       compiling =

@@ -39,8 +39,8 @@ final class BuildReportTest {
 
   /** Both builds are equal while they are cold. */
   private static Round round(double otherRate, double warmRatio) {
-    Turn other = new Turn(otherRate, 30, 50);
-    Turn own = new Turn(otherRate * warmRatio, 30, 50);
+    Turn other = new Turn(otherRate, 30, 50, 10);
+    Turn own = new Turn(otherRate * warmRatio, 30, 50, 0);
     return new Round(new Turn.Pair(other, other), new Turn.Pair(own, other));
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.bench.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ final class WarmUpTest {
 
   @Test
   void flatRateDoesNotEndTheWarmUpWhileCompilersWork() throws Exception {
-    WarmUp.run(length -> next(1), () -> Math.min(20, rates.size()));
+    WarmUp.run(length -> next(1), Duration.ofMinutes(2), () -> Math.min(20, rates.size()));
     assertThat(rates).hasSize(21);
   }
 
