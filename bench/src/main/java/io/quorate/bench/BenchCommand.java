@@ -59,6 +59,8 @@ final class BenchCommand extends LoadCommand {
           "turns of each compared system (default "
               + Plan.DEFAULT_ROUNDS
               + "; "
+              + BuildComparison.DEFAULT_ROUNDS
+              + " for two builds; "
               + Plan.QUICK_ROUNDS
               + " with --quick)")
   private @Nullable String rounds;
@@ -105,7 +107,9 @@ final class BenchCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    int defaultRounds = quick ? Plan.QUICK_ROUNDS : Plan.DEFAULT_ROUNDS;
+    boolean builds = against != null || againstOptions != null;
+    int fullRounds = builds ? BuildComparison.DEFAULT_ROUNDS : Plan.DEFAULT_ROUNDS;
+    int defaultRounds = quick ? Plan.QUICK_ROUNDS : fullRounds;
     int roundCount =
         rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
     Set<Row> requested = only == null ? EnumSet.allOf(Row.class) : rows(only);
@@ -115,7 +119,6 @@ final class BenchCommand extends LoadCommand {
     if (scaling && rounds != null) {
       throw CommandException.badUsage("--scaling takes one turn a point and no --rounds");
     }
-    boolean builds = against != null || againstOptions != null;
     if (builds && scaling) {
       throw CommandException.badUsage("--scaling measures one build: leave out --against");
     }

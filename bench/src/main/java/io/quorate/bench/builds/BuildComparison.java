@@ -21,6 +21,9 @@ import java.util.concurrent.FutureTask;
  * JVMs never compile the same code alike.
  */
 public final class BuildComparison {
+  /** Enough to resolve about 3 %, and even, so that each build starts first equally often. */
+  public static final int DEFAULT_ROUNDS = 8;
+
   private static final int FOLLOWERS = 2;
   private static final int TURNS_PER_PERIOD = 4;
   private static final Duration SLACK = Duration.ofMinutes(2);
