@@ -41,12 +41,11 @@ public final class HttpServer {
 
   /**
    * Minimum size of the receive buffer. Only a request that arrives in a single read can use the
-   * fast path, so even this size fits most replication batches. The buffer is held for one read
-   * only.
+   * fast path, so even this size fits most lists and replication batches. The buffer is held for
+   * one read only.
    */
-  private static final int MIN_READ_BYTES = 8 << 10;
+  private static final int MIN_READ_BYTES = 16 << 10;
 
-  private static final int INITIAL_READ_BYTES = 16 << 10;
   private static final int MAX_READ_BYTES = 64 << 10;
 
   private final HttpOptions options;
@@ -152,8 +151,7 @@ public final class HttpServer {
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(
-                    MIN_READ_BYTES, INITIAL_READ_BYTES, MAX_READ_BYTES))
+                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES))
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childHandler(pipeline)
             .bind(bindAddress, port);

@@ -1,12 +1,13 @@
 package io.quorate.http.keys.batch;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.quorate.command.Base64Text;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,16 +32,16 @@ final class PlainItems {
   /** No number of this length overflows. */
   private static final int MAX_DIGITS = 18;
 
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long LOW_BITS = 0x0101010101010101L;
+  private static final long HIGH_BITS = 0x8080808080808080L;
+
   private final byte[] body;
-
-  /** A view of {@link #body} that searches eight bytes at a time. */
-  private final ByteBuf searchable;
-
   private int position;
 
   private PlainItems(byte[] body) {
     this.body = body;
-    this.searchable = Unpooled.wrappedBuffer(body);
   }
 
   /** Returns the items in the body, or null unless it is such a list of at most this many. */
@@ -130,9 +131,27 @@ final class PlainItems {
 
   /** Moves past two quotes. The caller must refuse a backslash between them. */
   private boolean skipString() {
-    int end = skip('"') ? searchable.indexOf(position, body.length, (byte) '"') : -1;
+    int end = skip('"') ? nextQuote() : -1;
     position = Math.max(position, end + 1);
     return end >= 0;
+  }
+
+  /** The index of the next quote, or -1. Skips eight bytes at a time, because values are long. */
+  private int nextQuote() {
+    int at = position;
+    while (at <= body.length - Long.BYTES && !hasQuote((long) WORDS.get(body, at))) {
+      at += Long.BYTES;
+    }
+    while (at < body.length && body[at] != '"') {
+      at++;
+    }
+    return at < body.length ? at : -1;
+  }
+
+  /** The XOR turns each quote into a zero byte, and only a zero byte starts a borrow. */
+  private static boolean hasQuote(long word) {
+    long zeroed = word ^ ('"' * LOW_BITS);
+    return ((zeroed - LOW_BITS) & ~zeroed & HIGH_BITS) != 0;
   }
 
   /** Moves to the value of the next field if that has this name, and otherwise stays. */
