@@ -31,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +58,6 @@ final class FailoverRehearsal {
   /** Completes when the throwaway nodes have stopped, unless it is cancelled before. */
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
-
   /** What has stopped the core of a throwaway node. */
   private volatile @Nullable Throwable bug;
 
@@ -83,7 +80,10 @@ final class FailoverRehearsal {
     return !shortLived && limitBytes >= MIN_MEMORY_LIMIT_BYTES;
   }
 
-  /** Starts in the background. Cancelling the result ends the rehearsal after its current step. */
+  /**
+   * Starts in the background. The rehearsal has no time limit: cancelling the result ends it after
+   * its current step.
+   */
   static CompletableFuture<Void> start(NodeConfig real) {
     FailoverRehearsal rehearsal = new FailoverRehearsal();
     THREADS.newThread(() -> rehearsal.run(real.forwardsToLeader())).start();
@@ -162,18 +162,18 @@ final class FailoverRehearsal {
   }
 
   private void writeUntilConfirmed(HttpMethod method, String target, String body) throws Exception {
-    for (int attempt = 0; System.nanoTime() - deadlineNanos < 0; attempt++) {
+    for (int attempt = 0; ; attempt++) {
       abandonIfCancelled();
       if (bug != null) {
         throw new ExecutionException(bug);
       }
       var status = send(method, PORTS.get(attempt % PORTS.size()), target, body);
-      if (status.get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS).equals(HttpResponseStatus.OK)) {
+      // A cancellation also ends this wait, with an exception.
+      if (CompletableFuture.anyOf(status, ended).get().equals(HttpResponseStatus.OK)) {
         return;
       }
       Thread.sleep(RETRY_MILLIS);
     }
-    throw new TimeoutException("no node has confirmed " + target);
   }
 
   private CompletableFuture<HttpResponseStatus> send(

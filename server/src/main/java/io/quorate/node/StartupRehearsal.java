@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link FailoverRehearsal} of a new node before its port opens, while it has no clients
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
  * it.
  */
 final class StartupRehearsal {
+  private static final Logger LOG = LoggerFactory.getLogger(StartupRehearsal.class);
+
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   private StartupRehearsal() {}
@@ -39,7 +43,9 @@ final class StartupRehearsal {
         .handle((result, failure) -> true)
         .completeOnTimeout(false, limit.toNanos(), TimeUnit.NANOSECONDS)
         .join();
-    rehearsal.cancel(false);
+    if (rehearsal.cancel(false)) {
+      LOG.info("the failover rehearsal took too long, so the first failover may be slower");
+    }
   }
 
   private static boolean isNew(Path dataDirectory) {

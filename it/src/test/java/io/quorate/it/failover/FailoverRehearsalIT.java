@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +19,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes load the code of a failover before they need it. */
 @EnabledOnOs(OS.LINUX) // reads the names of threads from /proc
+@Isolated("on a busy machine, the rehearsal outlasts its limit")
 final class FailoverRehearsalIT {
   /** Undoes the options of other tests, which skip the rehearsal and may preload classes. */
   private static final String PLAIN_JVM =
@@ -62,11 +63,9 @@ final class FailoverRehearsalIT {
     Eventually.asserted(() -> assertConfirmsAWrite(leader));
     Map<ProcessNode, Integer> loadedBefore = new HashMap<>();
     for (ProcessNode follower : followers) {
-      Eventually.asserted(
-          Duration.ofMinutes(2),
-          () -> assertThat(hasRehearsed(follower)).as("has rehearsed").isTrue());
+      Eventually.asserted(() -> assertThat(hasRehearsed(follower)).as("has rehearsed").isTrue());
       assertThat(follower.printed())
-          .doesNotContain("InProcessChannels", "Exception")
+          .doesNotContain("InProcessChannels", "Exception", "rehearsal")
           .doesNotContainPattern("127\\.0\\.0\\.1:[123]\\b");
       assertThat(follower.client().value("key", "")).as("the rehearsal's key").isEmpty();
       loadedBefore.put(follower, loadedClasses(follower).size());
