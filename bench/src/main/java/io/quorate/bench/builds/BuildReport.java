@@ -15,10 +15,8 @@ public final class BuildReport {
   private static final String SCHEMA = "quorate-builds-1";
   private static final int RATIO_DIGITS = 3;
 
-  private static final String RATE = "operations/s";
-  private static final String LEADER_CPU = "leader's CPU, µs per operation";
-  private static final String CLUSTER_CPU = "all nodes' CPU, µs per operation";
-  private static final String COMPILER_CPU = "all compilers' CPU, µs per operation";
+  /** Idle compilers count as this much, because zero has no ratio. */
+  private static final double MIN_COMPILER_MICROS = 0.01;
 
   /**
    * @param own the median of this build's rounds
@@ -41,16 +39,19 @@ public final class BuildReport {
     this.rounds = List.copyOf(rounds);
     List<Turn.Pair> cold = rounds.stream().map(Round::cold).toList();
     List<Turn.Pair> warm = rounds.stream().map(Round::warm).toList();
-    // Warm compilers may use no time at all, and so have no ratio.
-    this.lines =
-        List.of(
-            line("cold", RATE, cold, Turn::perSecond),
-            line("cold", LEADER_CPU, cold, Turn::leaderMicros),
-            line("cold", CLUSTER_CPU, cold, Turn::clusterMicros),
-            line("cold", COMPILER_CPU, cold, Turn::compilerMicros),
-            line("warm", RATE, warm, Turn::perSecond),
-            line("warm", LEADER_CPU, warm, Turn::leaderMicros),
-            line("warm", CLUSTER_CPU, warm, Turn::clusterMicros));
+    this.lines = Stream.concat(lines("cold", cold), lines("warm", warm)).toList();
+  }
+
+  private static Stream<Line> lines(String nodes, List<Turn.Pair> pairs) {
+    return Stream.of(
+        line(nodes, "operations/s", pairs, Turn::perSecond),
+        line(nodes, "leader's CPU, µs per operation", pairs, Turn::leaderMicros),
+        line(nodes, "all nodes' CPU, µs per operation", pairs, Turn::clusterMicros),
+        line(
+            nodes,
+            "all compilers' CPU, µs per operation",
+            pairs,
+            turn -> Math.max(turn.compilerMicros(), MIN_COMPILER_MICROS)));
   }
 
   private static Line line(

@@ -37,6 +37,15 @@ final class BuildReportTest {
     assertThat(report.markdown()).doesNotContain("| yes |");
   }
 
+  @Test
+  void compilersThatAreIdleInOneBuildStillHaveARatio() {
+    BuildReport report = new BuildReport(20, List.of(round(1_000, 1), round(1_000, 1)));
+
+    assertThat(report.markdown())
+        .containsPattern("warm . all compilers'.* 0.001 to 0.001 . yes")
+        .doesNotContain("NaN");
+  }
+
   /** Both builds are equal while they are cold. */
   private static Round round(double otherRate, double warmRatio) {
     Turn other = new Turn(otherRate, 30, 50, 10);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class CpuTimeTest {
 
   @Test
-  void compilersThatStartOrEndDoNotDistortTheRest() {
+  void earlierTimeOfACompilerThatHasEndedIsNotCounted() {
     CpuTime before = new CpuTime(100, Map.of("stays", 20.0, "ends", 30.0));
     CpuTime after = new CpuTime(110, Map.of("stays", 22.0, "starts", 1.0));
 
