@@ -39,7 +39,9 @@ final class BuildReportTest {
 
   @Test
   void compilersThatAreIdleInOneBuildStillHaveARatio() {
-    BuildReport report = new BuildReport(20, List.of(round(1_000, 1), round(1_000, 1)));
+    Turn.Pair pair = new Turn.Pair(new Turn(1_000, 30, 50, 0), new Turn(1_000, 30, 50, 10));
+    Round round = new Round(pair, pair);
+    BuildReport report = new BuildReport(20, List.of(round, round));
 
     assertThat(report.markdown())
         .containsPattern("warm . all compilers'.* 0.001 to 0.001 . yes")
@@ -49,7 +51,7 @@ final class BuildReportTest {
   /** Both builds are equal while they are cold. */
   private static Round round(double otherRate, double warmRatio) {
     Turn other = new Turn(otherRate, 30, 50, 10);
-    Turn own = new Turn(otherRate * warmRatio, 30, 50, 0);
+    Turn own = new Turn(otherRate * warmRatio, 30, 50, 10);
     return new Round(new Turn.Pair(other, other), new Turn.Pair(own, other));
   }
 }
