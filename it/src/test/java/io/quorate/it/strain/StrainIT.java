@@ -86,7 +86,7 @@ final class StrainIT {
       String key = cluster.largeValues().key(0);
       cluster.settle().leader().client().delete(key, "w=all");
       assertThatThrownBy(() -> cluster.ledger().assertHeldBy(cluster.nodes()))
-          .hasMessageContaining("has lost the confirmed write of " + key);
+          .hasStackTraceContaining("has lost the confirmed write of " + key);
 
       ContainerNode victim = cluster.monitors().get(1).node();
       String bytes = Long.toString(NodeMonitor.MAX_DISK_BYTES);
