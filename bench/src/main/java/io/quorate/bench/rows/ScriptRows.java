@@ -50,8 +50,6 @@ public final class ScriptRows implements Experiment {
           new Load(Row.PY_GET_32, "get", 32, SMALL_BYTES),
           new Load(Row.PY_PUT_32, "put", 32, SMALL_BYTES));
 
-  public static final List<Row> ROWS = LOADS.stream().map(Load::row).toList();
-
   private record Load(Row row, String call, int callers, int bytes) {
     double perSecond(ApplicationProcess client, Duration length) throws CommandException {
       return client.perSecond(call + " " + callers + " " + bytes, length);
@@ -67,7 +65,7 @@ public final class ScriptRows implements Experiment {
 
   @Override
   public Set<Row> rows() {
-    return Set.copyOf(ROWS);
+    return Set.copyOf(LOADS.stream().map(Load::row).toList());
   }
 
   @Override

@@ -7,28 +7,15 @@ import io.quorate.bench.results.TableText;
 import io.quorate.bench.results.WarmUpTime;
 import io.quorate.bench.tools.Samples;
 import io.quorate.command.table.Table;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The generated Markdown of the performance page and the README, by the name of each block. */
 final class Blocks {
-  private static final String WITH_VARIANTS =
-      """
-      `batch`, `backoff` and `shared` name a [variant](measuring.md#workloads) in which the other system's application imitates
-      what Quorate's client does by itself. `backoff` has the same pauses, but does not queue the threads that conflict. Each
-      row counts the other system's fastest way.
-      """;
-
-  private static final String WITHOUT_VARIANTS =
-      """
-      In this run, Quorate's client paused after conflicts between transfers, and etcd's did not. Nor did Valkey get the
-      asynchronous puts as one batch, or etcd one shared watch: the run has none of these [variants](measuring.md#workloads).
-      """;
-
   private Blocks() {}
 
   static Map<String, String> ofPage(PublishedRun run) {
@@ -45,28 +32,33 @@ final class Blocks {
   }
 
   private static String section(PublishedRun run, Section section) {
-    if (!section.rows().stream().allMatch(run::includes)) {
-      return "The published run does not include these rows.\n";
-    }
     String table = table(run, section.rows());
-    return switch (section) {
-      case APPLICATIONS -> table + "\n" + (run.hasVariants() ? WITH_VARIANTS : WITHOUT_VARIANTS);
-      case LARGE -> "The store has " + largeStoreKeys(run) + " keys.\n\n" + table;
-      default -> table;
-    };
+    return section == Section.LARGE
+        ? "The store has " + largeStoreKeys(run) + " keys.\n\n" + table + "\n" + longestWaits(run)
+        : table;
+  }
+
+  /** The round with the median ratio can be the one with the shortest waits. */
+  private static String longestWaits(PublishedRun run) {
+    Operands waits = run.comparison(Row.LARGE_WAIT).operands();
+    return "The longest wait of all rounds was "
+        + TableText.number(Collections.max(waits.quorate()))
+        + " s on Quorate, and "
+        + TableText.number(Collections.max(waits.other()))
+        + " s on "
+        + waits.peer()
+        + ".\n";
   }
 
   static Map<String, String> ofReadme(PublishedRun run) {
     List<Row> rows =
-        Stream.of(
-                Row.YCSB_A,
-                Row.ZK_YCSB_A,
-                Row.ALONE,
-                Row.TRANSFER,
-                Row.FAILOVER_THREE,
-                Row.LARGE_MEMORY)
-            .filter(run::includes)
-            .toList();
+        List.of(
+            Row.YCSB_A,
+            Row.ZK_YCSB_A,
+            Row.ALONE,
+            Row.TRANSFER,
+            Row.FAILOVER_THREE,
+            Row.LARGE_MEMORY);
     return Map.of(
         "headline",
         table(run, rows)
@@ -84,7 +76,7 @@ final class Blocks {
   private static String headlineNotes(PublishedRun run) {
     String transferPeer = run.comparison(Row.TRANSFER).operands().peer();
     boolean backoff = transferPeer.contains(Load.TRANSFER_WITH_BACKOFF.variant());
-    return (run.hasZooKeeper() ? "ZooKeeper's reads can be stale.\n" : "")
+    return "ZooKeeper's reads can be stale.\n"
         + (backoff ? "`backoff` means pauses after a conflict, as in Quorate's client.\n" : "");
   }
 

@@ -6,21 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.bench.SyntheticRun;
 import io.quorate.bench.results.Row;
-import io.quorate.bench.rows.ScriptRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class GeneratorTest {
   private final ObjectNode json = SyntheticRun.json();
 
+  @BeforeEach
+  void addVersionsOfPeers() {
+    json.withObject("/tools")
+        .put("valkey-server", "8.0.1")
+        .put("etcd", "3.6.0")
+        .put("zookeeper", "3.9.6");
+  }
+
   @Test
-  void everyRowIsInOneSectionOrAmongTheScriptRows() {
-    assertThat(Stream.concat(Section.allRows().stream(), ScriptRows.ROWS.stream()))
-        .containsExactlyInAnyOrder(Row.values());
+  void everyRowIsInOneSection() {
+    assertThat(Section.allRows()).containsExactlyInAnyOrder(Row.values());
   }
 
   @Test
@@ -40,6 +46,12 @@ final class GeneratorTest {
   }
 
   @Test
+  void pageNamesTheLongestWaitOfAllRounds() {
+    assertThat(Blocks.ofPage(new PublishedRun(json)).get("large"))
+        .contains("The longest wait of all rounds was 600 s on Quorate, and 200 s on Valkey.");
+  }
+
+  @Test
   void pageSaysIfTheJavaWorkloadsHadMoreRounds() {
     json.withArray("/rows/0/samples").add(2.0).add(2.0);
 
@@ -49,16 +61,14 @@ final class GeneratorTest {
 
   @Test
   void readmeNamesTheMeasuredVersionsAndTheYearOfAnOldOne() {
-    json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "3.4.16");
-    assertThat(headline()).contains("Valkey 8.0.1 and etcd 3.4.16 (from 2021).");
+    assertThat(headline()).contains("Valkey 8.0.1, etcd 3.6.0 and ZooKeeper 3.9.6.");
 
-    json.withObject("/tools").put("etcd", "3.6.0");
-    assertThat(headline()).contains("Valkey 8.0.1 and etcd 3.6.0.");
+    json.withObject("/tools").put("etcd", "3.4.16");
+    assertThat(headline()).contains("Valkey 8.0.1, etcd 3.4.16 (from 2021) and ZooKeeper 3.9.6.");
   }
 
   @Test
   void readmeExplainsAVariantThatItsTableNames() {
-    json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "3.6.0");
     assertThat(headline()).doesNotContain("backoff");
     json.withObject("/rows/" + List.of(Row.values()).indexOf(Row.TRANSFER) + "/operands")
         .put("peer", "etcd (jetcd, backoff)");
@@ -67,14 +77,13 @@ final class GeneratorTest {
 
   @Test
   void readmeRefusesAPeerWithoutAVersion() {
-    json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "of unknown version");
+    json.withObject("/tools").put("etcd", "of unknown version");
 
     assertThatThrownBy(this::headline).hasMessageEndingWith("it has no version of etcd");
   }
 
   @Test
   void readmeShowsLossesToo() throws IOException {
-    json.withObject("/tools").put("valkey-server", "8.0.1").put("etcd", "3.6.0");
     String readme =
         new MarkedText(Files.readString(PublishedFiguresTest.README))
             .with(Blocks.ofReadme(new PublishedRun(json)));
@@ -86,10 +95,10 @@ final class GeneratorTest {
   void chartPutsLossesLeftOfOneAndWinsAsFarRight() {
     assertThat(RatioChart.of(new PublishedRun(json)))
         .contains(
-            "class='even' d='M580.0 ",
-            "class='worse' cx='495.0'",
-            "class='better' cx='665.0'",
-            "class='worse' d='M410.0 ");
+            "class='even' d='M620.0 ",
+            "class='worse' cx='535.0'",
+            "class='better' cx='705.0'",
+            "class='worse' d='M450.0 ");
   }
 
   @Test
@@ -122,40 +131,25 @@ final class GeneratorTest {
   }
 
   @Test
-  void runWithZooKeeperPublishesAndRequiresItsRows() {
-    json.withObject("/tools")
-        .put("valkey-server", "8.0.1")
-        .put("etcd", "3.6.0")
-        .put("zookeeper", "3.9.6");
+  void rowsOfZooKeeperArePublishedAndRequired() {
     PublishedRun run = new PublishedRun(json);
 
     assertThat(Blocks.ofPage(run).get("zookeeper"))
         .contains("| one lock, 32 threads | 400/s | 200/s | ZooKeeper |");
     assertThat(RatioChart.of(run)).contains("one lock, 32 threads vs ZooKeeper");
-    assertThat(headline())
-        .contains("| ZooKeeper |", "Valkey 8.0.1, etcd 3.6.0 and ZooKeeper 3.9.6.");
+    assertThat(headline()).contains("| ZooKeeper |", "ZooKeeper's reads can be stale.");
 
     json.withArray("/rows").removeIf(row -> row.path("row").asText().equals("zk-lock"));
     assertRefused("zk-lock is missing");
   }
 
   @Test
-  void pageSaysWhatARunLacks() {
-    json.withArray("/rows").removeIf(row -> row.path("row").asText().startsWith("zk-"));
-    Map<String, String> blocks = Blocks.ofPage(new PublishedRun(json));
+  void rowsOfTypeScriptAndPythonArePublishedAndRequired() {
+    assertThat(Blocks.ofPage(new PublishedRun(json)).get("scripts"))
+        .contains("| TypeScript: get, one caller | 400/s |", "| Python: put, one thread | 400/s |");
 
-    assertThat(blocks.get("zookeeper")).contains("does not include");
-    assertThat(blocks.get("applications")).contains("etcd's did not");
-  }
-
-  @Test
-  void pageExplainsTheVariantsOfARunThatHasThem() {
-    json.withObject("/rows/" + List.of(Row.values()).indexOf(Row.TRANSFER))
-        .put("behind", "etcd (jetcd, backoff): 2 / 1");
-
-    assertThat(Blocks.ofPage(new PublishedRun(json)).get("applications"))
-        .contains("fastest way")
-        .doesNotContain("etcd's did not");
+    json.withArray("/rows").removeIf(row -> row.path("row").asText().equals("py-put"));
+    assertRefused("py-put is missing");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.quorate.bench.publish;
 import io.quorate.bench.results.Versions;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Names the measured versions of the systems that the README compares Quorate with. */
 final class PeerVersions {
@@ -11,9 +10,10 @@ final class PeerVersions {
   private record Peer(String name, String tool) {}
 
   private static final List<Peer> PEERS =
-      List.of(new Peer("Valkey", "valkey-server"), new Peer("etcd", "etcd"));
-
-  private static final Peer ZOOKEEPER = new Peer("ZooKeeper", Versions.ZOOKEEPER);
+      List.of(
+          new Peer("Valkey", "valkey-server"),
+          new Peer("etcd", "etcd"),
+          new Peer("ZooKeeper", Versions.ZOOKEEPER));
 
   /** The years of releases that are so old that a reader should know. No tool reports its year. */
   private static final Map<String, Integer> YEARS = Map.of("etcd 3.4.16", 2021);
@@ -25,9 +25,7 @@ final class PeerVersions {
    */
   static String sentence(PublishedRun run) {
     List<String> releases =
-        Stream.concat(PEERS.stream(), Stream.of(ZOOKEEPER).filter(peer -> run.hasZooKeeper()))
-            .map(peer -> withYear(peer.name() + " " + run.version(peer.tool())))
-            .toList();
+        PEERS.stream().map(peer -> withYear(peer.name() + " " + run.version(peer.tool()))).toList();
     int last = releases.size() - 1;
     return "The other systems are "
         + String.join(", ", releases.subList(0, last))

@@ -1,7 +1,6 @@
 package io.quorate.bench.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Row;
@@ -31,7 +30,7 @@ final class PublishedRun {
     json.path("rows").forEach(row -> rows.put(row.path("row").asText(), row));
     require(Versions.isCleanCommit(text("commit")), "its commit is '" + text("commit") + "'");
     require(json.path("rounds").asInt() >= MIN_ROUNDS, "it has too few rounds");
-    for (Row row : Section.allRows().stream().filter(this::includes).toList()) {
+    for (Row row : Section.allRows()) {
       JsonNode result = result(row);
       require(
           result.path("median").isNumber(),
@@ -46,24 +45,6 @@ final class PublishedRun {
     if (!condition) {
       throw new IllegalArgumentException("bench.json cannot be published: " + reason);
     }
-  }
-
-  /** Whether the bench that made this run had ZooKeeper. If so, the run must have its rows. */
-  boolean hasZooKeeper() {
-    return field("tools").has(Versions.ZOOKEEPER);
-  }
-
-  /** Whether the bench that made this run had this row. */
-  boolean includes(Row row) {
-    return hasZooKeeper() || !Section.ZOOKEEPER.rows().contains(row);
-  }
-
-  /** Whether the other systems also ran the variants of the workloads. */
-  boolean hasVariants() {
-    return result(Row.TRANSFER)
-        .path("behind")
-        .asText()
-        .contains(Load.TRANSFER_WITH_BACKOFF.variant());
   }
 
   /** A field of the run. */

@@ -11,9 +11,9 @@ import java.util.Locale;
  * the same on every JDK.
  */
 final class RatioChart {
-  private static final int WIDTH = 820;
-  private static final int PLOT_LEFT = 410;
-  private static final int PLOT_RIGHT = 750;
+  private static final int WIDTH = 860;
+  private static final int PLOT_LEFT = 450;
+  private static final int PLOT_RIGHT = 790;
   private static final int TOP = 34;
   private static final int LINE = 20;
   private static final int GROUP_GAP = 12;
@@ -57,7 +57,6 @@ final class RatioChart {
                 .map(
                     section ->
                         section.rows().stream()
-                            .filter(run::includes)
                             .filter(run::isComparison)
                             .map(run::comparison)
                             .toList())
