@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** The generated Markdown of the performance page and the README, by the name of each block. */
 final class Blocks {
+  private static final String BACKOFF =
+      "`backoff` means pauses after a conflict. Quorate's client also queues the threads that conflict.\n";
+
   private Blocks() {}
 
   static Map<String, String> ofPage(PublishedRun run) {
@@ -76,8 +79,7 @@ final class Blocks {
   private static String headlineNotes(PublishedRun run) {
     String transferPeer = run.comparison(Row.TRANSFER).operands().peer();
     boolean backoff = transferPeer.contains(Load.TRANSFER_WITH_BACKOFF.variant());
-    return "ZooKeeper's reads can be stale.\n"
-        + (backoff ? "`backoff` means pauses after a conflict, as in Quorate's client.\n" : "");
+    return "ZooKeeper's reads can be stale.\n" + (backoff ? BACKOFF : "");
   }
 
   private static String largeStoreKeys(PublishedRun run) {
@@ -148,7 +150,7 @@ final class Blocks {
   private static String applicationRounds(PublishedRun run) {
     int rounds = run.samples(Row.YCSB_A).values().size();
     return rounds > run.field("rounds").asInt()
-        ? "; " + rounds + " shorter ones for the Java workloads"
+        ? "; " + rounds + " shorter ones for the workloads of clients"
         : "";
   }
 

@@ -52,11 +52,11 @@ final class GeneratorTest {
   }
 
   @Test
-  void pageSaysIfTheJavaWorkloadsHadMoreRounds() {
+  void pageSaysIfTheWorkloadsOfClientsHadMoreRounds() {
     json.withArray("/rows/0/samples").add(2.0).add(2.0);
 
     assertThat(Blocks.ofPage(new PublishedRun(json)).get("run"))
-        .contains("Rounds: 3, in turns of 5 s; 5 shorter ones for the Java workloads.");
+        .contains("Rounds: 3, in turns of 5 s; 5 shorter ones for the workloads of clients.");
   }
 
   @Test
