@@ -29,7 +29,7 @@ final class ContainerFaultsIT {
     List<ContainerNode> killed = List.of(cluster.follower(1), cluster.follower(3));
     List<String> incarnations = killed.stream().map(NodeHandle::incarnation).toList();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       killed.parallelStream().forEach(NodeHandle::kill);
       assertThat(killed).allMatch(node -> node.awaitExit() == 128 + 9);
       awaitLost(cluster, killed);
@@ -56,7 +56,7 @@ final class ContainerFaultsIT {
     List<ContainerNode> paused = List.of(cluster.follower(1), cluster.follower(3));
     List<String> incarnations = paused.stream().map(NodeHandle::incarnation).toList();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       paused.forEach(NodeHandle::pause);
       assertThat(paused)
           .allMatch(node -> Boolean.TRUE.equals(node.inspect().getState().getPaused()));
@@ -83,7 +83,7 @@ final class ContainerFaultsIT {
   void rollingRestartOfFollowersFailsNoWriteThatTwoCanConfirm() {
     ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3), 1);
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1, 2)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       for (int number = 1; number <= 3; number++) {
         ContainerNode restarted = cluster.follower(number);
         String incarnation = restarted.incarnation();

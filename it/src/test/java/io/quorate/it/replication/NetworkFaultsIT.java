@@ -49,7 +49,7 @@ final class NetworkFaultsIT {
     ContainerNode cut = cluster.follower(2);
     String address = choice.apply(peerNetwork, peerNetwork.addressOf(cut.containerId()));
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1, 2)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       cutOff(cluster, clients, cut);
 
       cut.connectAt(address, peerNetwork);
@@ -74,7 +74,7 @@ final class NetworkFaultsIT {
     String addressOfOne = peerNetwork.addressOf(one.containerId());
     String addressOfOther = peerNetwork.addressOf(other.containerId());
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       one.disconnect(peerNetwork);
       other.disconnect(peerNetwork);
       cluster.awaitState(one, "probing");
@@ -105,7 +105,7 @@ final class NetworkFaultsIT {
     List<ContainerNode> cut = List.of(cluster.follower(4), cluster.follower(5));
     NodeClient leader = cluster.leader().client();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 1, 2, 3)) {
-      clients.awaitConfirmed(200);
+      clients.prepareForFault();
       cluster.leader().disconnect(farNetwork);
 
       WriteResult four = leader.put("four", "before the leader knows", "w=4&timeout=1s");

@@ -3,6 +3,7 @@ package io.quorate.it.support.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.client.Response;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -19,6 +20,9 @@ public final class FaultWorkload implements AutoCloseable {
 
   private static final int KEYS = 40;
   private static final int DELETE_PERCENT = 20;
+  private static final int WARM_UP_WRITES = 200;
+  private static final int LINK_TIMEOUT_MILLIS = 2500;
+  private static final int FAULT_WRITE_TIMEOUT_MILLIS = 1500;
 
   private final Cluster cluster;
   private final History history = new History();
@@ -39,15 +43,9 @@ public final class FaultWorkload implements AutoCloseable {
     fullQuorumWrites = WriteLoad.start(leader, all, history);
   }
 
-  /**
-   * A plan whose write timeout is shorter than the link timeout, so that {@code w=all} writes fail
-   * both as {@code unconfirmed} and as {@code not_applied}. The write timeout is long enough for
-   * the other writes, even on a busy machine.
-   */
+  /** A plan with the link timeout that {@link #prepareForFault} relies on. */
   public static ClusterPlan plan(int followers) {
-    return ClusterPlan.of(followers)
-        .with("WRITE_TIMEOUT_MS", "1500")
-        .with("LINK_TIMEOUT_MS", "2500");
+    return ClusterPlan.of(followers).with("LINK_TIMEOUT_MS", Integer.toString(LINK_TIMEOUT_MILLIS));
   }
 
   /**
@@ -57,6 +55,24 @@ public final class FaultWorkload implements AutoCloseable {
    */
   public static FaultWorkload start(Cluster cluster, Integer... quorums) {
     return new FaultWorkload(cluster, List.of(quorums));
+  }
+
+  /**
+   * Waits until the nodes have warmed up, and then lowers the write timeout below the link timeout.
+   * If a write with a reachable quorum waits for a silent follower, the write then times out before
+   * the leader detects the loss, and {@link #stopAndCheck} fails.
+   *
+   * <p>The warm-up keeps the default timeout, because the JIT compilers of the new JVMs make the
+   * first writes several times slower.
+   */
+  public void prepareForFault() {
+    awaitConfirmed(WARM_UP_WRITES);
+    String settings = "{\"write_timeout_ms\":" + FAULT_WRITE_TIMEOUT_MILLIS + "}";
+    Response response = cluster.leader().client().patchConfig(settings);
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    // Writes in flight still have the default timeout, so they should finish before the fault.
+    awaitConfirmedByAll(2);
+    awaitConfirmed(10);
   }
 
   /** Waits for {@code more} further confirmed writes with reachable quorums. */
