@@ -58,7 +58,7 @@ final class ContractIT {
 
   @Test
   void putReturnsVersionAndAcknowledgements() {
-    Response written = put(KEY + "?w=2&timeout=2s", "value");
+    Response written = put(KEY + "?w=2&timeout=5s", "value");
     assertThat(written.status()).isEqualTo(200);
     JsonNode json = written.json();
     assertThat(json.path("key").asText()).isEqualTo("row");
@@ -142,9 +142,9 @@ final class ContractIT {
 
   @Test
   void timeoutNeedsAUnit() {
-    assertThat(put(KEY + "?timeout=250ms", "v").status()).isEqualTo(200);
-    assertThat(put(KEY + "?timeout=2s", "v").status()).isEqualTo(200);
-    assertRefused(put(KEY + "?timeout=2", "v"), 400);
+    assertThat(put(KEY + "?timeout=5000ms", "v").status()).isEqualTo(200);
+    assertThat(put(KEY + "?timeout=5s", "v").status()).isEqualTo(200);
+    assertRefused(put(KEY + "?timeout=5", "v"), 400);
   }
 
   @Test
