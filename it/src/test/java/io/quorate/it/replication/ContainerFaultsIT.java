@@ -50,13 +50,17 @@ final class ContainerFaultsIT {
     }
   }
 
+  /**
+   * The default quorum needs a paused follower, so back pressure may hold the other writes until
+   * the leader detects the loss. With the default write timeout, none of them fails.
+   */
   @Test
   void pausedFollowersCatchUpAfterTheyResume() {
     ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3), 1);
     List<ContainerNode> paused = List.of(cluster.follower(1), cluster.follower(3));
     List<String> incarnations = paused.stream().map(NodeHandle::incarnation).toList();
     try (FaultWorkload clients = FaultWorkload.start(cluster, 0, 1)) {
-      clients.prepareForFault();
+      clients.awaitConfirmed(200);
       paused.forEach(NodeHandle::pause);
       assertThat(paused)
           .allMatch(node -> Boolean.TRUE.equals(node.inspect().getState().getPaused()));

@@ -67,7 +67,7 @@ final class NetworkFaultsIT {
   @Test
   @Tag("soak")
   void followersThatSwapAddressesKeepTheirIdentitiesAndCatchUp() {
-    ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3), 1);
+    ContainerCluster cluster = nodes.containers(FaultWorkload.plan(3).with("WRITE_QUORUM", "1"), 1);
     EngineNetwork peerNetwork = cluster.peerNetworks().get(0);
     ContainerNode one = cluster.follower(1);
     ContainerNode other = cluster.follower(2);

@@ -64,6 +64,9 @@ public final class FaultWorkload implements AutoCloseable {
    *
    * <p>The warm-up keeps the default timeout, because the JIT compilers of the new JVMs make the
    * first writes several times slower.
+   *
+   * <p>The default quorum must not need a silent follower. Otherwise back pressure holds the writes
+   * with smaller quorums until the leader detects the loss.
    */
   public void prepareForFault() {
     awaitConfirmed(WARM_UP_WRITES);
