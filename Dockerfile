@@ -76,7 +76,7 @@ FROM base AS loadgen
 RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
 USER 10001:10001
-ARG VERSION=1.5.0
+ARG VERSION=1.6.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
@@ -94,7 +94,7 @@ RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @
         -jar /opt/quorate/lib/quorate.jar node
 USER 10001:10001
 EXPOSE 8080
-ARG VERSION=1.5.0
+ARG VERSION=1.6.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \

@@ -30,6 +30,7 @@ public final class Releases {
     V1_2("91f872a"),
     V1_3("5095f10"),
     V1_4("dc80c2f"),
+    V1_5("6568416"),
     THIS("");
 
     final String commit;

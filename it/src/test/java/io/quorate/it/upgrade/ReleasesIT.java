@@ -48,7 +48,7 @@ final class ReleasesIT {
 
   @ParameterizedTest
   @Tag("soak")
-  @CsvSource({"V1_0", "V1_1", "V1_2", "V1_3"})
+  @CsvSource({"V1_0", "V1_1", "V1_2", "V1_3", "V1_4"})
   void olderClusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(earlier);
   }
@@ -95,7 +95,7 @@ final class ReleasesIT {
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
   @ParameterizedTest
-  @CsvSource({"V1_4"})
+  @CsvSource({"V1_5"})
   void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
     Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
@@ -182,14 +182,16 @@ final class ReleasesIT {
     "V1_2, THIS",
     "THIS, V1_2",
     "V1_3, THIS",
-    "THIS, V1_3"
+    "THIS, V1_3",
+    "V1_4, THIS",
+    "THIS, V1_4"
   })
   void mixedClusterWithAnOlderReleaseSupportsAllOperations(Release leading, Release following) {
     mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
   }
 
   @ParameterizedTest
-  @CsvSource({"V1_4, THIS", "THIS, V1_4"})
+  @CsvSource({"V1_5, THIS", "THIS, V1_5"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
