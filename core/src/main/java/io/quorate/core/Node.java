@@ -9,7 +9,6 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.DiskHandover;
 import io.quorate.core.membership.DivergenceHandover;
-import io.quorate.core.membership.LinkHandover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.PreferredZone;
@@ -68,7 +67,6 @@ public final class Node {
   private final QuorumChanger quorums;
   private final PreferredZone preferredZone;
   private final DiskHandover diskHandover;
-  private final LinkHandover linkHandover;
   private final DivergenceHandover divergenceHandover;
 
   private final CommitNotifier notifier;
@@ -124,7 +122,6 @@ public final class Node {
     this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
     this.diskHandover =
         new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
-    this.linkHandover = new LinkHandover(roles, outbox, settings.limits().linkTimeoutNanos());
     this.divergenceHandover =
         new DivergenceHandover(roles, state, switchover, listener, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
@@ -151,7 +148,6 @@ public final class Node {
             follower,
             roles,
             switchover,
-            linkHandover,
             guard,
             peerRequests);
     this.operator =
@@ -197,7 +193,6 @@ public final class Node {
             switchover.tick(nowNanos);
             change.tick(nowNanos);
             diskHandover.tick(slot.isTaken(), nowNanos);
-            linkHandover.tick(nowNanos);
             divergenceHandover.tick(slot.isTaken(), nowNanos);
             preferredZone.tick(isChanging(), nowNanos);
             queue.tick(nowNanos);

@@ -4,7 +4,6 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.membership.LinkHandover;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -37,7 +36,6 @@ public final class PeerMessages {
   private final Follower follower;
   private final RoleManager roles;
   private final Switchover switchover;
-  private final LinkHandover linkHandover;
   private final ClusterIdGuard guard;
   private final PeerRequestHandler peerRequests;
   private final FailStop failStop;
@@ -51,7 +49,6 @@ public final class PeerMessages {
       Follower follower,
       RoleManager roles,
       Switchover switchover,
-      LinkHandover linkHandover,
       ClusterIdGuard guard,
       PeerRequestHandler peerRequests) {
     this.steps = steps;
@@ -62,7 +59,6 @@ public final class PeerMessages {
     this.follower = follower;
     this.roles = roles;
     this.switchover = switchover;
-    this.linkHandover = linkHandover;
     this.guard = guard;
     this.peerRequests = peerRequests;
     this.failStop = steps.failStop();
@@ -88,8 +84,7 @@ public final class PeerMessages {
                         settings.zone(),
                         state.disk().isFull(),
                         diskMonitor.speed(),
-                        state.isDiverged(),
-                        linkHandover.hasNarrowLinks())));
+                        state.isDiverged())));
     steps.run(
         nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, labelled, nowNanos));
   }
@@ -209,11 +204,6 @@ public final class PeerMessages {
   /** Handles the reply of the transfer target to TimeoutNow. */
   public void onTimeoutNowReply(Reply reply, long nowNanos) {
     steps.run(nowNanos, () -> switchover.onTimeoutNowReply(reply));
-  }
-
-  /** Handles the result of {@code Outbox.testLink}. */
-  public void onWiderLink(long number, long nowNanos) {
-    steps.run(nowNanos, () -> linkHandover.onWiderLink(number, nowNanos));
   }
 
   /** A part of an append or a chunk has crossed the link to this peer. */

@@ -25,9 +25,7 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
-import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +43,6 @@ final class PeerRequestHandler {
   private final ProgressReplies progressReplies;
   private final PullServer pulls;
   private final HeldRequests held;
-
-  /** The pre-vote requests that wait while this node abstains. Each takes the current time. */
-  private final ArrayDeque<LongConsumer> heldProbes = new ArrayDeque<>();
 
   PeerRequestHandler(
       NodeState state,
@@ -83,8 +78,6 @@ final class PeerRequestHandler {
       refuseHeartbeat(mismatch, respond, nowNanos);
     } else if (request instanceof LeaderHeartbeat heartbeat) {
       onLeaderHeartbeat(heartbeat, address, members, respond, nowNanos);
-    } else if (roles.abstains(nowNanos)) {
-      heldProbes.add(at -> onHeartbeat(request, address, members, respond, at));
     } else {
       var news = new News.ForProber(roles.isRemoved(), newerMembers(address, members));
       progressReplies.sendToCandidate(preVoteReply((Probe) request, nowNanos).with(news), respond);
@@ -189,9 +182,6 @@ final class PeerRequestHandler {
   /** Handles the requests that need not wait any longer. */
   void releaseHeld(long nowNanos) {
     held.release(nowNanos);
-    while (!heldProbes.isEmpty() && !roles.abstains(nowNanos)) {
-      heldProbes.remove().accept(nowNanos);
-    }
   }
 
   /** As {@link HeldRequests.Request#handle}. */

@@ -188,11 +188,7 @@ public final class ScriptedCluster extends NoOpOutbox {
           DiskSpeed speed = diskSpeeds.getOrDefault(peer, DiskSpeed.NORMAL);
           var machine =
               new HeartbeatReply.Machine(
-                  reply.machine().zone(),
-                  false,
-                  speed,
-                  reply.machine().diverged(),
-                  reply.machine().narrowLinks());
+                  reply.machine().zone(), false, speed, reply.machine().diverged());
           leader.peers().onHeartbeatReply(peer, number, reply.with(machine), nowNanos);
         };
     if (dead.contains(peer)) {

@@ -170,8 +170,7 @@ public final class NodeDriver {
             recorder::onHeartbeat,
             this::afterPeerRequest,
             failover,
-            problems,
-            links.tests());
+            problems);
     this.diskHealth = new DiskHealth(core.diskMonitor(), writeTimeoutNanos);
     this.health = new Health(this, nodeSettings.limits(), credentials);
     this.publisher = new RolePublisher(this, failover, subscriber);

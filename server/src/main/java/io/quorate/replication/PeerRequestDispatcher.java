@@ -21,13 +21,11 @@ import io.quorate.peer.format.ArrivalsFormat;
 import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
-import io.quorate.peer.format.LinkTestFormat;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.format.ReplyFormat.SentReply;
-import io.quorate.peer.link.LinkTests;
 import io.quorate.process.Fatal;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +51,6 @@ final class PeerRequestDispatcher {
   private final Runnable afterRequest;
   private final Failover failover;
   private final PeerProblems problems;
-  private final LinkTests linkTests;
   private @Nullable CatchUpMonitor catchUp;
 
   /** The leader that last made contact; null before the first. Written by the loop. */
@@ -82,9 +79,7 @@ final class PeerRequestDispatcher {
       Consumer<LeaderInfo> onHeartbeat,
       Runnable afterRequest,
       Failover failover,
-      PeerProblems problems,
-      LinkTests linkTests) {
-    this.linkTests = linkTests;
+      PeerProblems problems) {
     this.problems = problems;
     this.loop = loop;
     this.core = core;
@@ -159,9 +154,6 @@ final class PeerRequestDispatcher {
             core.peers().onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
             core.peers().onTimeoutNow(ReplicationFormat.readInvite(body), responder, now);
-        case LinkTestFormat.PATH -> {
-          return testLink(LinkTestFormat.readRequest(body));
-        }
         case ArrivalsFormat.PATH -> {
           return arrivals();
         }
@@ -244,13 +236,6 @@ final class PeerRequestDispatcher {
         new ReplicationResponse(
             ReplicationResponse.MISDIRECTED,
             Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
-  }
-
-  private CompletionStage<ReplicationResponse> testLink(LinkTestFormat.Request request) {
-    return linkTests
-        .run(request, core.state().membership())
-        .thenApply(passed -> LinkTestFormat.writeResponse(Unpooled.buffer(), passed))
-        .thenApply(body -> new ReplicationResponse(200, body));
   }
 
   private CompletionStage<ReplicationResponse> arrivals() {

@@ -5,7 +5,6 @@ import static io.quorate.replication.ThreeNodes.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.Node;
 import io.quorate.core.data.Attributes;
@@ -39,7 +38,6 @@ import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
-import io.quorate.peer.format.LinkTestFormat;
 import io.quorate.peer.format.ReplicationFormat;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,28 +79,25 @@ final class OddPeerMessagesTest {
         .contains("hello 400", "append 400", "snapshot 400", "grant 400", "pull 400");
   }
 
+  /** A leader of release 1.5 takes a 404 for a test that says nothing, and keeps leading. */
   @Test
-  void linkTestNeedsAMemberAndAValidSize() {
+  void linkTestOfAnEarlierReleaseIsDeclined() {
     var loops = new TestLoops(1);
     try {
       LoopbackNode node = loops.node("node", 1).follow();
-      assertThat(testLink(node, 200, 1)).isEqualTo("200 00");
-      assertThat(testLink(node, 0, -1)).startsWith("400");
-      assertThat(testLink(node, 0, Integer.MAX_VALUE)).startsWith("400");
+      ByteBuf request = Unpooled.buffer().writeByte(1).writeInt(1 << 20);
+      assertThat(status(node, "link-test", request)).isEqualTo(404);
+      ByteBuf payload = Unpooled.buffer().writeZero(256 << 10);
+      assertThat(status(node, ReplicationFormat.PING, payload)).isEqualTo(200);
     } finally {
       loops.close();
     }
   }
 
-  /** Returns the status, and the body in hexadecimal. */
-  private static String testLink(LoopbackNode node, int member, int bytes) {
-    ByteBuf body =
-        LinkTestFormat.writeRequest(Unpooled.buffer(), new LinkTestFormat.Request(member, bytes));
-    var response =
-        join(node.driver().services().onReplication(LinkTestFormat.PATH, null, null, body));
-    String text = response.status() + " " + ByteBufUtil.hexDump(response.body());
+  private static int status(LoopbackNode node, String path, ByteBuf body) {
+    var response = join(node.driver().services().onReplication(path, null, null, body));
     response.body().release();
-    return text;
+    return response.status();
   }
 
   private final class Sender {

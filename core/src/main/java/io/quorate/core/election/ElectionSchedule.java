@@ -33,9 +33,6 @@ public final class ElectionSchedule {
   /** No election starts by itself before this time. */
   private long notBeforeNanos;
 
-  /** Until when this node takes no part in elections. */
-  private long abstainsUntilNanos = Long.MIN_VALUE;
-
   private long lastDefeatNanos;
 
   /**
@@ -78,17 +75,7 @@ public final class ElectionSchedule {
   }
 
   public boolean isDue(long nowNanos) {
-    return nowNanos >= Math.max(notBeforeNanos, backoffFromNanos + backoff.pauseNanos())
-        && !abstains(nowNanos);
-  }
-
-  /** This node takes no part in elections until this time, or until it has a leader. */
-  public void abstainUntil(long nanos) {
-    abstainsUntilNanos = nanos;
-  }
-
-  public boolean abstains(long nowNanos) {
-    return nowNanos < abstainsUntilNanos;
+    return nowNanos >= Math.max(notBeforeNanos, backoffFromNanos + backoff.pauseNanos());
   }
 
   public Leadership abandoned() {
@@ -117,7 +104,6 @@ public final class ElectionSchedule {
   }
 
   public void onWon(Election election) {
-    abstainsUntilNanos = Long.MIN_VALUE;
     countEpoch(election); // in case this node is deposed before it serves
     resigned = Leadership.NONE;
     seeksReelection = true;
@@ -164,7 +150,6 @@ public final class ElectionSchedule {
   }
 
   public void onFollowing() {
-    abstainsUntilNanos = Long.MIN_VALUE;
     readdressedMembers = null;
     seeksReelection = false;
     resigned = Leadership.NONE;

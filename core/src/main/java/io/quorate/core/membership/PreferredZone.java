@@ -97,7 +97,6 @@ public final class PreferredZone {
           leader.zones().of(follower).equals(zone)
               && leader.targets().isClose(follower, nowNanos)
               && !leader.targets().isDiverged(follower)
-              && !leader.targets().hasNarrowLinks(follower)
               && !followers.isDiskFull(follower)
               && !leader.targets().diskSpeed(follower).isSlow();
       if (!eligible) {

@@ -19,22 +19,16 @@ public record HeartbeatReply(
     implements Reply {
 
   /**
-   * Where the node runs, and the condition of its disk, its data and its links.
+   * Where the node runs, and the condition of its disk and its data.
    *
    * @param zone the process's zone, or empty; null if its release has no zones
    * @param diskFull whether the disk has refused space. The log may still take writes for a while
    * @param diverged whether the node's data is known to differ from that of a majority
-   * @param narrowLinks whether the node's latest leadership ended because of its narrow links
    */
   public record Machine(
-      @Nullable String zone,
-      boolean diskFull,
-      DiskSpeed diskSpeed,
-      boolean diverged,
-      boolean narrowLinks) {
+      @Nullable String zone, boolean diskFull, DiskSpeed diskSpeed, boolean diverged) {
     /** Assumed if the node reports nothing. */
-    public static final Machine UNREPORTED =
-        new Machine(null, false, DiskSpeed.NORMAL, false, false);
+    public static final Machine UNREPORTED = new Machine(null, false, DiskSpeed.NORMAL, false);
 
     /** Whether the disk is full or stalls. */
     public boolean hasFailingDisk() {

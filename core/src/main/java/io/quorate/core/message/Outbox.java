@@ -65,10 +65,4 @@ public interface Outbox {
 
   /** Invites a follower to start an election at once: the equivalent of Raft's TimeoutNow. */
   void timeoutNow(int follower, Leadership leadership);
-
-  /**
-   * Has one follower test its link to another. Only if that link is clearly wider than this node's
-   * does a result arrive, through {@code PeerMessages.onWiderLink}.
-   */
-  default void testLink(int sender, int receiver, long number) {}
 }

@@ -73,9 +73,6 @@ public final class FollowerProgress {
   /** As in the follower's latest reply to a heartbeat. */
   DiskSpeed diskSpeed = DiskSpeed.NORMAL;
 
-  /** As in the follower's latest reply to a heartbeat. */
-  boolean narrowLinks;
-
   /** As in the follower's latest reply to a heartbeat. An earlier leader may have found that. */
   boolean reportsDiverged;
 

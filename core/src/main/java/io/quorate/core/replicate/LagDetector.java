@@ -98,7 +98,7 @@ final class LagDetector {
   }
 
   /** Whether the follower has been back for long enough to catch up. */
-  boolean hasHadTime(FollowerProgress follower) {
+  private boolean hasHadTime(FollowerProgress follower) {
     return tickedNanos - follower.returnedNanos > allowanceNanos(LAG_TIMEOUTS);
   }
 

@@ -275,7 +275,6 @@ public final class Replicator {
     followers.zones().record(index, reply.machine().zone());
     follower.diskFull = reply.machine().diskFull();
     follower.diskSpeed = reply.machine().diskSpeed();
-    follower.narrowLinks = reply.machine().narrowLinks();
     follower.reportsDiverged = reply.machine().diverged();
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);

@@ -4,7 +4,6 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.NodeState;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Judges a leader's followers as its successors, and as nodes for which writes may be held. */
@@ -32,11 +31,6 @@ public final class TransferTargets {
         && followers.lag().isClose(followers.get(follower));
   }
 
-  /** Whether the follower's latest leadership ended because of its narrow links. */
-  public boolean hasNarrowLinks(int follower) {
-    return followers.get(follower).narrowLinks;
-  }
-
   /** Whether the follower's data differs from that of a majority. It is then never a target. */
   public boolean isDiverged(int follower) {
     return followers.get(follower).foundDiverged || followers.get(follower).reportsDiverged;
@@ -55,7 +49,7 @@ public final class TransferTargets {
 
   /**
    * The most up-to-date of these streaming voters. If possible, and in this order, it has disk
-   * space, has no slow disk, is close, has no narrow links, and is in the preferred zone.
+   * space, has no slow disk, is close, and is in the preferred zone.
    */
   public int best(IntPredicate among, long nowNanos) {
     return followers.all().stream()
@@ -65,7 +59,6 @@ public final class TransferTargets {
             Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
                 .thenComparing(follower -> !follower.diskSpeed.isSlow())
                 .thenComparing(follower -> isClose(follower.index, nowNanos))
-                .thenComparing(follower -> !follower.narrowLinks)
                 .thenComparing(this::isInPreferredZone)
                 .thenComparingLong(follower -> follower.acknowledged.through()))
         .map(follower -> follower.index)
@@ -78,19 +71,6 @@ public final class TransferTargets {
         followers.all().stream()
             .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
             .count();
-  }
-
-  /**
-   * The connected voters that lag, although their disks work and they have had time to catch up.
-   */
-  public List<Integer> laggingWithSoundDisks(long nowNanos) {
-    return followers.all().stream()
-        .filter(follower -> follower.voter && follower.entered)
-        .filter(follower -> followers.isConnected(follower, nowNanos))
-        .filter(follower -> follower.lagging && followers.lag().hasHadTime(follower))
-        .filter(follower -> !follower.diskFull && follower.diskSpeed == DiskSpeed.NORMAL)
-        .map(follower -> follower.index)
-        .toList();
   }
 
   private boolean isStreamingVoter(FollowerProgress follower, long nowNanos) {

@@ -34,9 +34,6 @@ public final class RoleManager {
   /** A leader steps down when its disk has persisted nothing new for this many link timeouts. */
   private static final int STALL_TIMEOUTS = 3;
 
-  /** A leader that withdraws leaves the others time for this many elections. */
-  private static final int ELECTIONS_TO_ABSTAIN = 2;
-
   private final NodeSettings settings;
   private final NodeState state;
   private final RoleFactory factory;
@@ -288,22 +285,6 @@ public final class RoleManager {
       transitionTo(new FollowerRole());
       leading.leader().stop();
     }
-  }
-
-  /**
-   * Steps down, and lets the others elect a leader as if this node were dead. With its vote, the
-   * winner would first have to pull all writes that only this node has. If the others elect nobody,
-   * this node takes part again.
-   */
-  public void withdraw(String reason, long nowNanos) {
-    stepDown(reason, nowNanos);
-    long electionNanos = settings.readLeaseNanos() + settings.limits().linkTimeoutNanos();
-    schedule.abstainUntil(nowNanos + ELECTIONS_TO_ABSTAIN * electionNanos);
-  }
-
-  /** Whether this node has {@linkplain #withdraw withdrawn}, and so replies to no pre-vote yet. */
-  public boolean abstains(long nowNanos) {
-    return schedule.abstains(nowNanos);
   }
 
   /**

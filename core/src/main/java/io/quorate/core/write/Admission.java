@@ -36,9 +36,6 @@ final class Admission {
   private final Followers followers;
   private final StoreSpace space;
 
-  /** When a write was last refused for lack of followers. */
-  private long lackedFollowersNanos = Long.MIN_VALUE;
-
   Admission(Confirmer confirmer, DefaultQuorum defaultQuorum, LeaderContext context) {
     this.defaultQuorum = defaultQuorum;
     this.disk = context.state().disk();
@@ -108,7 +105,6 @@ final class Admission {
     if (connected >= needed && mayWaitForLag(request)) {
       return null;
     }
-    lackedFollowersNanos = nowNanos;
     int behind = connected - usable;
     return new Refusal(
         Refusal.Kind.TOO_FEW_CONNECTED,
@@ -184,11 +180,6 @@ final class Admission {
     }
     space.onRefused(growthBytes);
     return new Refusal(Refusal.Kind.STORE_FULL, fullStore());
-  }
-
-  /** Whether a write is overdue, or has been refused for lack of followers since this time. */
-  boolean hasLackedFollowersSince(long nanos) {
-    return confirmer.overdue() > 0 || lackedFollowersNanos >= nanos;
   }
 
   StoreSpace space() {

@@ -88,10 +88,6 @@ final class Proposer {
     return lists;
   }
 
-  boolean hasLackedFollowersSince(long nanos) {
-    return admission.hasLackedFollowersSince(nanos);
-  }
-
   StoreSpace space() {
     return admission.space();
   }

@@ -91,11 +91,6 @@ public final class WritePath {
     return proposer.space().isStillFull();
   }
 
-  /** As {@code Admission.hasLackedFollowersSince}. */
-  public boolean hasLackedFollowersSince(long nanos) {
-    return proposer.hasLackedFollowersSince(nanos);
-  }
-
   /** Whether an earlier write has the request's idempotency key. */
   public boolean isRetry(WriteRequest request) {
     return proposer.isRetry(request);

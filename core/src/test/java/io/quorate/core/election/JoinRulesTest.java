@@ -71,7 +71,7 @@ final class JoinRulesTest {
     assertThat(
             rejection(
                 reply(Leadership.NONE)
-                    .with(new HeartbeatReply.Machine("", false, DiskSpeed.NORMAL, false, false))))
+                    .with(new HeartbeatReply.Machine("", false, DiskSpeed.NORMAL, false))))
         .isNull();
   }
 }

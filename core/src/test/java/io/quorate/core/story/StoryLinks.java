@@ -211,19 +211,6 @@ final class StoryLinks extends NoOpOutbox {
         chunk -> owner.node().peers().onPullReply(peer, number, chunk, story.nowNanos()));
   }
 
-  /** The links between other nodes are wider only than those of a node with narrow links. */
-  @Override
-  public void testLink(int sender, int receiver, long number) {
-    if (story.hasNarrowLinks.test(owner.name)) {
-      this.<Boolean>send(
-          sender,
-          "link test",
-          (to, respond) -> respond.accept(true),
-          wider -> "link is wider",
-          wider -> owner.node().peers().onWiderLink(number, story.nowNanos()));
-    }
-  }
-
   @Override
   public void timeoutNow(int peer, Leadership from) {
     this.<Reply>send(

@@ -15,7 +15,7 @@ final class NarrowLink implements Strain {
 
   NarrowLink(Round round) {
     this.round = round;
-    this.victim = round.victims().draw();
+    this.victim = round.victims().drawWithLinks();
     this.rate = BYTES_PER_SECOND.get(round.random().nextInt(BYTES_PER_SECOND.size()));
   }
 

@@ -25,6 +25,8 @@ final class Victims {
   private final List<NodeMonitor> unreserved;
   private final Set<NodeMonitor> strained = ConcurrentHashMap.newKeySet();
 
+  private volatile boolean allLinksStrained;
+
   /**
    * @param nodes with the leader first
    */
@@ -38,6 +40,19 @@ final class Victims {
   /** Draws the leader or a follower, but not a reserved one. */
   NodeMonitor draw() {
     return strainOneOf(random.nextInt(STRAY_ODDS) == 0 ? unreserved : List.of(preferred));
+  }
+
+  /**
+   * As {@link #draw}, for a strain on all links of the node. Those of the leader are the links over
+   * which each follower gets its writes, so all followers fall behind. That is listed under "Not
+   * promised".
+   */
+  NodeMonitor drawWithLinks() {
+    NodeMonitor victim = draw();
+    if (victim.equals(nodes.get(0))) {
+      allLinksStrained = true;
+    }
+    return victim;
   }
 
   /** Draws a follower that no later strain gets: a node cannot restart on a hung disk. */
@@ -56,7 +71,7 @@ final class Victims {
   }
 
   boolean areMinority() {
-    return 2 * strained.size() < nodes.size();
+    return !allLinksStrained && 2 * strained.size() < nodes.size();
   }
 
   /** The nodes that have not been drawn, with the likeliest next victim last. */

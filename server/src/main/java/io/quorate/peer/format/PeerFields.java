@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}
  *  url       u8 14 | u16   | text URL that the sender advertises to clients; only in replies
  *  committed u8 15 | u16 8 | i64 version of the leader's commit point; only in heartbeats
- *  narrow    u8 16 | u16 1 | u8 1, if the sender has stepped down for its links; only in replies
+ *  reserved  tag 16, which release 1.5 sends in replies; skipped
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -53,7 +53,6 @@ import org.jspecify.annotations.Nullable;
  * @param marks empty if the sender omits the field
  * @param advertiseUrl null if the sender omits the field
  * @param committedVersion 0 if the sender omits the field
- * @param narrowLinks false if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -68,8 +67,7 @@ record PeerFields(
     QuorumMarks marks,
     ZoneFields zones,
     @Nullable String advertiseUrl,
-    long committedVersion,
-    boolean narrowLinks) {
+    long committedVersion) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -83,7 +81,6 @@ record PeerFields(
   private static final int MARKS = 10;
   private static final int URL = 14;
   private static final int COMMITTED = 15;
-  private static final int NARROW = 16;
 
   private static final PeerFields NONE =
       new PeerFields(
@@ -99,8 +96,7 @@ record PeerFields(
           QuorumMarks.NONE,
           ZoneFields.NONE,
           null,
-          0,
-          false);
+          0);
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
@@ -148,9 +144,6 @@ record PeerFields(
     if (committedVersion != 0) {
       Fields.write(out, COMMITTED, value -> value.writeLong(committedVersion));
     }
-    if (narrowLinks) {
-      Fields.write(out, NARROW, value -> value.writeByte(1));
-    }
   }
 
   private void writeMarks(ByteBuf out) {
@@ -189,8 +182,7 @@ record PeerFields(
         collector.marks,
         collector.zones,
         collector.advertiseUrl,
-        collector.committedVersion,
-        collector.narrowLinks);
+        collector.committedVersion);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -217,7 +209,6 @@ record PeerFields(
     private ZoneFields zones = ZoneFields.NONE;
     private @Nullable String advertiseUrl;
     private long committedVersion;
-    private boolean narrowLinks;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -234,13 +225,12 @@ record PeerFields(
         case URL -> advertiseUrl = Bytes.readText(value);
         case COMMITTED ->
             committedVersion = Bytes.readNumber(need(value, Long.BYTES), "committed version");
-        case NARROW -> narrowLinks = need(value, 1).readByte() != 0;
         case MARKS -> marks = readMarks(value);
         case ZoneFields.ZONE -> zones = zones.readZone(value);
         case ZoneFields.SETTINGS -> zones = zones.readSettings(value);
         case ZoneFields.LABELS -> zones = zones.readLabels(value);
         default -> {
-          return; // a field of a later release
+          return; // a field of another release
         }
       }
       checkEnd(value);

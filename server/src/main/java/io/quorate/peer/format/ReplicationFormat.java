@@ -140,8 +140,7 @@ public final class ReplicationFormat {
             heartbeat.marks(),
             ZoneFields.of(members),
             /* advertiseUrl= */ null,
-            heartbeat.progress().committedVersion(),
-            /* narrowLinks= */ false)
+            heartbeat.progress().committedVersion())
         .write(out, format);
   }
 

@@ -184,8 +184,7 @@ public final class ReplyFormat {
         marks,
         ZoneFields.ofReply(machine.zone(), settings),
         message.advertiseUrl(),
-        /* committedVersion= */ 0,
-        machine.narrowLinks());
+        /* committedVersion= */ 0);
   }
 
   /**
@@ -232,8 +231,7 @@ public final class ReplyFormat {
             fields.zones().zone(),
             (flags & DISK_FULL) != 0,
             diskSpeed(flags >> DISK_SPEED_SHIFT & 3),
-            (flags & DIVERGED) != 0,
-            fields.narrowLinks());
+            (flags & DIVERGED) != 0);
     return new HeartbeatReply(
         verdict, role(flags), responder, policy(fields), machine, news(flags, fields));
   }

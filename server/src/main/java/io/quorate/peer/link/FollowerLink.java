@@ -65,7 +65,6 @@ public final class FollowerLink {
   private final InjectedDelay delay;
   private final NetworkRoundTrip networkRoundTrip = new NetworkRoundTrip();
   private final Pinger pinger;
-  private final RecentTraffic traffic;
   private final SendWindow window;
   private final BatchLane batches;
   private final Failover failover;
@@ -119,7 +118,6 @@ public final class FollowerLink {
     this.format = format;
     this.delay = delay;
     this.pinger = new Pinger(pool, networkRoundTrip, timeoutNanos);
-    this.traffic = new RecentTraffic(timeoutNanos, System.nanoTime());
     this.window = new SendWindow(networkRoundTrip, delay, connections);
     this.batches =
         new BatchLane(
@@ -190,11 +188,6 @@ public final class FollowerLink {
   /** Bytes of requests on this link since its creation. */
   public long sentBytes() {
     return sentBytes;
-  }
-
-  /** The most that this link can have transferred in the last two link timeouts. */
-  long recentBytes() {
-    return traffic.bytes() + pool.arrivingBytes();
   }
 
   /** Round trips of the batches sent on this link since the leadership began. */
@@ -354,8 +347,7 @@ public final class FollowerLink {
         stream,
         path,
         body,
-        new ReplyExchange<>(
-            ReplicationFormat.isElectionRequest(path), body.readableBytes(), sent, kind, onReply));
+        new ReplyExchange<>(ReplicationFormat.isElectionRequest(path), sent, kind, onReply));
   }
 
   private void onLost(long requestSession, Throwable cause) {
@@ -428,15 +420,12 @@ public final class FollowerLink {
   /** A request to which the follower responds with a {@link Reply}. */
   private final class ReplyExchange<R extends Reply> extends CoreExchange {
     private final boolean checksCluster;
-    private final int bytes;
     private final Runnable sent;
     private final Kind<R> kind;
     private final ReplyHandler<R> onReply;
 
-    ReplyExchange(
-        boolean checksCluster, int bytes, Runnable sent, Kind<R> kind, ReplyHandler<R> onReply) {
+    ReplyExchange(boolean checksCluster, Runnable sent, Kind<R> kind, ReplyHandler<R> onReply) {
       this.checksCluster = checksCluster;
-      this.bytes = bytes;
       this.sent = sent;
       this.kind = kind;
       this.onReply = onReply;
@@ -449,7 +438,6 @@ public final class FollowerLink {
 
     @Override
     public void onResponse(LinkResponse response) {
-      traffic.add(bytes);
       int status = response.status();
       ReplyFormat.SentReply<R> message;
       try {
@@ -552,7 +540,6 @@ public final class FollowerLink {
 
   /** Fails the requests that have waited too long, and pings a follower that is not lost. */
   void tick(long nowNanos) {
-    traffic.tick(nowNanos);
     pool.expire(nowNanos);
     if (loss == null && session != CLOSED) {
       pinger.tick(nowNanos);

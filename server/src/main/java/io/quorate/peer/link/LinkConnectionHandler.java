@@ -144,11 +144,6 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
     return !inFlight.isEmpty() || !unsent.isEmpty();
   }
 
-  /** The size of the oldest request in flight; 0 if there is none. */
-  int oldestBodyBytes() {
-    return inFlight.isEmpty() ? 0 : inFlight.element().bodyBytes();
-  }
-
   /**
    * Whether the oldest request has made no progress for too long.
    *

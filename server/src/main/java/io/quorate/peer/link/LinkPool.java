@@ -110,11 +110,6 @@ final class LinkPool {
     return connection != null && connection.isBusy();
   }
 
-  /** The size of the oldest request on each connection, of which any part may have arrived. */
-  long arrivingBytes() {
-    return open.stream().mapToLong(LinkConnectionHandler::oldestBodyBytes).sum();
-  }
-
   /** Cuts or restores the link. */
   void cut(boolean nowCut) {
     cut = nowCut;

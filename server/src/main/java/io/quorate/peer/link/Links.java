@@ -74,8 +74,6 @@ public final class Links implements Outbox {
 
   private final PeerNames names = new PeerNames();
 
-  private final LinkTests tests;
-
   private @Nullable Node core;
   private Settings settings;
   private Runnable onSent = () -> {};
@@ -106,7 +104,6 @@ public final class Links implements Outbox {
     this.timeoutNanos = timeoutNanos;
     this.settings = settings;
     this.random = new SplittableRandom(seed);
-    this.tests = new LinkTests(loop, this::newPoolUnlessCut, timeoutNanos);
   }
 
   /**
@@ -201,18 +198,6 @@ public final class Links implements Outbox {
             ::connect,
         new RequestHeads(
             url.hostHeader(), credentials::authorization, cluster::full, cluster::brief));
-  }
-
-  private @Nullable LinkPool newPoolUnlessCut(String text) {
-    return HttpUrl.parse(text)
-        .map(this::withRequiredTls)
-        .filter(url -> !cut.contains(url))
-        .map(this::newPool)
-        .orElse(null);
-  }
-
-  public LinkTests tests() {
-    return tests;
   }
 
   /** Cuts or restores the current and future links to this URL. */
@@ -364,15 +349,5 @@ public final class Links implements Outbox {
   @Override
   public void timeoutNow(int follower, Leadership leadership) {
     links.get(follower).invite(leadership);
-  }
-
-  @Override
-  public void testLink(int sender, int receiver, long number) {
-    tests.compare(
-        links,
-        sender,
-        receiver,
-        members(),
-        () -> core().peers().onWiderLink(number, System.nanoTime()));
   }
 }

@@ -105,6 +105,13 @@ final class PeerFieldsTest {
   }
 
   @Test
+  void narrowLinksFieldOfAnEarlierReleaseIsSkipped() {
+    ByteBuf out = Unpooled.buffer();
+    Fields.write(out, 16, value -> value.writeByte(1));
+    assertThat(PeerFields.read(out, 12)).isEqualTo(EMPTY);
+  }
+
+  @Test
   void fieldOfWrongLengthIsRefused() {
     for (int tag = 1; tag <= 6; tag++) {
       for (int bytes : new int[] {0, 7, 9}) {
@@ -182,7 +189,6 @@ final class PeerFieldsTest {
         marks,
         ZoneFields.NONE,
         null,
-        /* committedVersion= */ 0,
-        /* narrowLinks= */ false);
+        /* committedVersion= */ 0);
   }
 }

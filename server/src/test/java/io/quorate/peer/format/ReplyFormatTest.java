@@ -147,7 +147,7 @@ final class ReplyFormatTest {
   void machineIsReadAsItWasWritten(DiskSpeed speed) {
     for (boolean full : List.of(false, true)) {
       assertRoundTrip(
-          heartbeatReply().with(new HeartbeatReply.Machine("", full, speed, !full, full)),
+          heartbeatReply().with(new HeartbeatReply.Machine("", full, speed, !full)),
           Kind.HEARTBEAT);
     }
   }

@@ -54,18 +54,6 @@ public final class RuleMutants {
             "&& hasSoundDisk()",
             ""),
         Mutant.of(
-            "degraded: a leader with narrow links keeps leading",
-            Invariant.NO_WORSE_THAN_DEAD,
-            "LinkHandover.java",
-            "widerLinks++;",
-            ""),
-        Mutant.of(
-            "degraded: a leader with narrow links takes part in the next election",
-            Invariant.NO_WORSE_THAN_DEAD,
-            "ElectionSchedule.java",
-            "return nowNanos < abstainsUntilNanos;",
-            "return false;"),
-        Mutant.of(
             "degraded: a leader with a paused log keeps leading",
             Invariant.NO_WORSE_THAN_DEAD,
             "DiskMonitor.java",

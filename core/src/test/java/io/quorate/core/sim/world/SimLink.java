@@ -263,21 +263,6 @@ public final class SimLink {
         });
   }
 
-  /** Has the target test its link to the other's target. */
-  void testLinkTo(SimLink other, long number) {
-    if (!world.network.sendsOverNarrowLink(owner.index)
-        || world.network.narrowLinkBetween(target.index, other.target.index).isLagging()) {
-      return;
-    }
-    Runnable report =
-        () -> {
-          if (!closed) {
-            owner.node().peers().onWiderLink(number, owner.nowNanos());
-          }
-        };
-    world.network.send(target.index, owner.index, () -> owner.run(report));
-  }
-
   void invite(Leadership leadership) {
     this.<Reply>transmit(
         new Request(session, /* hasWrites= */ false),

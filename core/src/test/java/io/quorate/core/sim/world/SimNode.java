@@ -644,11 +644,6 @@ public final class SimNode implements Outbox {
   }
 
   @Override
-  public void testLink(int sender, int receiver, long number) {
-    links.get(sender).testLinkTo(links.get(receiver), number);
-  }
-
-  @Override
   public String toString() {
     return "n" + index;
   }

@@ -40,8 +40,9 @@ public final class DegradedNode {
     NARROW_LINK,
     CATCHING_UP;
 
+    /** A leader whose own links are narrow is listed under "Not promised". */
     boolean canAffectLeader() {
-      return this != CATCHING_UP;
+      return this != CATCHING_UP && this != NARROW_LINK;
     }
   }
 
@@ -50,7 +51,7 @@ public final class DegradedNode {
   /** As with default settings. */
   private static final long WRITE_TIMEOUT_NANOS = TIMEOUT_NANOS * 5 / 2;
 
-  /** The slowest hand-over, from narrow links after earlier tests, takes 12 link timeouts. */
+  /** Time to detect the fault, and for a hand-over that has to wait after earlier ones. */
   private static final long BOUND_NANOS = 20 * TIMEOUT_NANOS;
 
   /** A follower's window holds about this many of the values. */
