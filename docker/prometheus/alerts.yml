@@ -52,6 +52,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind its leader"
+      - alert: WritesWaitForFollowers
+        expr: quorate_problem{kind="followers_lag"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the followers of {{ $labels.instance }} lag behind its clients, so writes wait"
+          description: Reduce the load. If the leader's own network or CPU is the slow part, move the leadership with switchover.
       - alert: WritesRefused
         expr: sum by (reason) (rate(quorate_refusals_total{request="write", reason=~"too_many_waiting|too_few_connected|store_full|disk_full|bodies_full|answers_full|not_leading|no_lease|not_level|condition_uncertain|unavailable"}[150s])) > 0
         for: 3m

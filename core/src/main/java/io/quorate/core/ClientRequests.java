@@ -62,6 +62,11 @@ public final class ClientRequests {
     return queue.places();
   }
 
+  /** Whether writes wait for long, because the followers take less than the clients write. */
+  public boolean isCongested(long nowNanos) {
+    return queue.isCongested(nowNanos);
+  }
+
   /** Counts the writes that wait for this key, and lists up to {@code limit} of them. */
   public KeyWaiters waiters(Key key, int limit) {
     return queue.waiters(key, limit);

@@ -381,7 +381,7 @@ public final class Node {
 
   /** Whether a leader refuses writes because too many are pending. */
   public boolean isFullOfWrites() {
-    return responses.isFull();
+    return responses.isFull() || queue.isFull();
   }
 
   /** The heap that unfinished requests retain. */

@@ -56,6 +56,9 @@ public final class ScriptedCluster extends NoOpOutbox {
   /** For each dead follower, the last heartbeat. The leader sends no other before its reply. */
   private final Map<Integer, Runnable> unanswered = new HashMap<>();
 
+  /** The current session of each link. */
+  private final Map<Integer, Long> sessions = new HashMap<>();
+
   private long nowNanos;
 
   /** Starts a cluster in which all followers stream. */
@@ -142,6 +145,11 @@ public final class ScriptedCluster extends NoOpOutbox {
     diskSpeeds.put(follower, speed);
   }
 
+  /** How many appends to this follower are delayed. */
+  public int delayedAppendsTo(int follower) {
+    return Objects.requireNonNull(delayed.get(follower)).size();
+  }
+
   /** One delayed append arrives. The others stay delayed. */
   public void deliverOldestAppendTo(int follower) {
     messages.add(Objects.requireNonNull(delayed.get(follower)).remove(0));
@@ -151,6 +159,13 @@ public final class ScriptedCluster extends NoOpOutbox {
   public void resumeAppendsTo(int follower) {
     messages.addAll(Objects.requireNonNull(delayed.remove(follower)));
     deliver();
+  }
+
+  /** A request to the follower fails, and the leader resets the link. */
+  public void failLinkTo(int follower) {
+    leader
+        .peers()
+        .onRequestFailed(follower, Objects.requireNonNull(sessions.get(follower)), nowNanos);
   }
 
   /** The follower responds to nothing from now on. */
@@ -178,6 +193,11 @@ public final class ScriptedCluster extends NoOpOutbox {
     while (!messages.isEmpty()) {
       messages.remove().run();
     }
+  }
+
+  @Override
+  public void openSession(int follower, long session) {
+    sessions.put(follower, session);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.quorate.events.EventKind;
 import io.quorate.events.EventLog;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.HealthProblem.Kind;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -49,12 +50,8 @@ final class HealthLog {
       return;
     }
     for (Kind kind : Kind.values()) {
-      List<String> details =
-          problems.stream()
-              .filter(found -> found.kind() == kind)
-              .map(HealthProblem::detail)
-              .toList();
-      if (details.isEmpty()) {
+      List<HealthProblem> found = problems.stream().filter(each -> each.kind() == kind).toList();
+      if (found.isEmpty()) {
         sinceNanos.remove(kind);
         if (logged.remove(kind)) {
           LOG.info("{}: resolved", kind.label());
@@ -63,11 +60,24 @@ final class HealthLog {
       } else {
         long lastedNanos = nowNanos - sinceNanos.computeIfAbsent(kind, first -> nowNanos);
         if ((!kind.isOftenBrief() || lastedNanos >= BRIEF_NANOS) && logged.add(kind)) {
-          LOG.warn("{}: {}; {}", kind.label(), String.join("; ", details), kind.remedy());
-          record(EventKind.PROBLEM, kind, String.join("; ", details) + "; " + kind.remedy());
+          String text = describe(found);
+          LOG.warn("{}: {}", kind.label(), text);
+          record(EventKind.PROBLEM, kind, text);
         }
       }
     }
+  }
+
+  /** Names each remedy once, after the details to which it applies. */
+  private static String describe(List<HealthProblem> problems) {
+    List<String> parts = new ArrayList<>();
+    for (String remedy : problems.stream().map(HealthProblem::remedy).distinct().toList()) {
+      problems.stream()
+          .filter(problem -> problem.remedy().equals(remedy))
+          .forEach(problem -> parts.add(problem.detail()));
+      parts.add(remedy);
+    }
+    return String.join("; ", parts);
   }
 
   private void record(EventKind change, Kind problem, String text) {

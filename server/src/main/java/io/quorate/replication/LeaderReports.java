@@ -6,6 +6,7 @@ import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.LeaderLoad;
@@ -38,6 +39,10 @@ final class LeaderReports {
   /** A disconnected follower is down after this much silence, even if no request has failed yet. */
   private static final long MAX_SILENCE_MILLIS = 1_500;
 
+  /** Load alone can make a healthy follower fall behind. */
+  private static final String CATCHING_UP_REMEDY =
+      "that node makes progress; if this lasts, reduce the load, or check its network and disk";
+
   private final long startNanos = System.nanoTime();
   private final NodeDriver driver;
   private final Identity identity;
@@ -64,6 +69,7 @@ final class LeaderReports {
       role.refresh(nowNanos);
     }
     Settings settings = role.settings();
+    FaultTolerance tolerance = leader.faultTolerance(nowNanos);
     return new NodeStatus(
         identity.id(),
         driver.core().zone(),
@@ -91,8 +97,8 @@ final class LeaderReports {
         driver.electionStatus(
             readLeaseLeftNanos(nowNanos),
             role.confirmedReadState().isServing(),
-            Math.max(0, leader.followers().failuresTolerated(nowNanos)),
-            leader.faultTolerance(nowNanos)),
+            tolerance.spareForElection(),
+            tolerance),
         driver.health().of(role, nowNanos));
   }
 
@@ -104,17 +110,26 @@ final class LeaderReports {
       FollowerView view = views.get(follower);
       FollowerLink link = links.get(follower);
       String problem = failure(view, link, nowNanos);
-      if (problem == null && leader.targets().diskSpeed(follower).isSlow()) {
-        problem = "has a slow disk";
-      } else if (problem == null && view.state() != FollowerState.STREAMING && !view.learner()) {
-        problem = "has not caught up";
-      }
       if (problem != null) {
-        problems.add(
-            HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because(link.nodeId() + " " + problem));
+        problems.add(unavailable(link, problem));
+      } else if (leader.targets().diskSpeed(follower).isSlow()) {
+        problems.add(unavailable(link, "has a slow disk"));
+      } else if (view.state() != FollowerState.STREAMING && !view.learner()) {
+        HealthProblem behind = unavailable(link, "has not caught up");
+        problems.add(view.progressing() ? behind.withRemedy(CATCHING_UP_REMEDY) : behind);
       }
     }
+    if (leader.lacksOnlyLaggingFollowers(nowNanos)
+        || driver.core().clients().isCongested(nowNanos)) {
+      problems.add(
+          HealthProblem.Kind.FOLLOWERS_LAG.warning(
+              "the followers lag behind the clients, so writes wait"));
+    }
     return problems;
+  }
+
+  private static HealthProblem unavailable(FollowerLink link, String problem) {
+    return HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because(link.nodeId() + " " + problem);
   }
 
   /** Records the followers that have come, begun to lag or gone since the previous call. */

@@ -26,7 +26,16 @@ final class ClusterChangeEventsTest {
   }
 
   private static FollowerView view(FollowerState state) {
-    return new FollowerView(state, state != FollowerState.PROBING, 0, 7, 0, null, null, false);
+    return new FollowerView(
+        state,
+        state != FollowerState.PROBING,
+        0,
+        7,
+        0,
+        null,
+        null,
+        state != FollowerState.PROBING,
+        false);
   }
 
   private static ConfigEvents.Config config(Membership members) {
@@ -58,7 +67,7 @@ final class ClusterChangeEventsTest {
   }
 
   private static FollowerView withProblem(String problem, boolean learner) {
-    return new FollowerView(FollowerState.PROBING, false, 0, 7, 0, 0L, problem, learner);
+    return new FollowerView(FollowerState.PROBING, false, 0, 7, 0, 0L, problem, false, learner);
   }
 
   @Test

@@ -236,6 +236,12 @@ public final class Leader {
     return defaultQuorum.readiness(nowNanos);
   }
 
+  /** Whether the connected followers would suffice for a default write if none of them lagged. */
+  public boolean lacksOnlyLaggingFollowers(long nowNanos) {
+    return defaultQuorum.isMetBy(followers.connectedMask(nowNanos))
+        && !defaultQuorum.isMetBy(followers.keepingUpMask(nowNanos));
+  }
+
   public FaultTolerance faultTolerance(long nowNanos) {
     return new FaultTolerance(
         followers.size() + 1,

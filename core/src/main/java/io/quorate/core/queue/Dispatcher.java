@@ -12,8 +12,8 @@ import io.quorate.core.kv.WriteResult;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.state.ClusterClock;
-import io.quorate.core.write.BackPressure;
 import io.quorate.core.write.Proposal;
+import io.quorate.core.write.WriteLane;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +31,7 @@ final class Dispatcher {
   private final ClusterClock clock;
   private final QueuedWrites queued;
   private final WaitLines lines;
+  private final Throttle throttle;
 
   /** Writes in line that have become retries. A retry writes nothing, so it needs no turn. */
   private final ArrayDeque<QueuedWrite> retries = new ArrayDeque<>();
@@ -44,12 +45,21 @@ final class Dispatcher {
   /** Whether a line is stalled because its followers may still be connecting. */
   private boolean awaitsFollowers;
 
-  /** Whether the next write did not fit into the log. No later write may pass it. */
+  /**
+   * Whether the next write did not fit into the log. No other is tried until the log has more
+   * space.
+   */
   private boolean logBusy;
 
   private long freeBytesWhenBusy;
 
-  Dispatcher(LeaderAvailability availability, Disk disk, ClusterClock clock, QueuedWrites queued) {
+  Dispatcher(
+      LeaderAvailability availability,
+      Disk disk,
+      ClusterClock clock,
+      QueuedWrites queued,
+      Throttle throttle) {
+    this.throttle = throttle;
     this.availability = availability;
     this.disk = disk;
     this.clock = clock;
@@ -90,13 +100,17 @@ final class Dispatcher {
   }
 
   private void drainHeld(@Nullable Leader leader, long nowNanos) {
-    while (queued.anyHeld() && !logBusy) {
+    while (queued.anyHeld()) {
       QueuedWrite next = queued.oldestHeld(request -> !availability.mustWait(request, nowNanos));
       if (next == null) {
         return;
       }
-      if (leader != null && mustThrottle(next.request, leader)) {
-        queued.moveTo(next, State.THROTTLED);
+      if (leader != null) {
+        next.lane = laneOf(next.request, leader);
+      }
+      if (leader != null
+          && (logBusy || throttle.mustWait(next.request, next.lane, leader, nowNanos))) {
+        queued.throttle(next, nowNanos);
       } else {
         dispatch(next, leader, nowNanos);
       }
@@ -105,13 +119,18 @@ final class Dispatcher {
 
   private void drainThrottled(@Nullable Leader leader, long nowNanos) {
     while (!logBusy) {
-      QueuedWrite next = queued.throttled().oldest();
-      if (next == null
-          || availability.mustWait(next.request, nowNanos)
-          || (leader != null && isHeldBack(next.request, leader))) {
+      QueuedWrite next = throttle.next(leader, nowNanos);
+      if (next == null) {
         return;
       }
+      if (leader != null && throttle.sheds(next, leader, nowNanos)) {
+        queued.refuse(next, Throttle.STILL_BEHIND);
+        continue;
+      }
       dispatch(next, leader, nowNanos);
+      if (next.state != State.THROTTLED) {
+        queued.throttled().onServed(next);
+      }
     }
   }
 
@@ -128,25 +147,8 @@ final class Dispatcher {
     serveLines(leader, nowNanos);
   }
 
-  /**
-   * Whether a request joins the throttled writes. It passes none of its own connection, and none at
-   * all if back pressure applies to it, or small writes could starve a large one.
-   */
-  private boolean mustThrottle(WriteRequest request, Leader leader) {
-    ThrottledWrites throttled = queued.throttled();
-    if (throttled.isEmpty()) {
-      return isHeldBack(request, leader);
-    }
-    return throttled.includesConnection(request.waiter().connection())
-        || (leader.writes().backPressure().appliesTo(request) && !leader.writes().isRetry(request));
-  }
-
-  /** Whether back pressure keeps the request from the leader. A retry writes nothing. */
-  boolean isHeldBack(WriteRequest request, Leader leader) {
-    BackPressure pressure = leader.writes().backPressure();
-    return pressure.appliesTo(request)
-        && pressure.holds(request)
-        && !leader.writes().isRetry(request);
+  private static WriteLane laneOf(WriteRequest request, Leader leader) {
+    return leader.writes().backPressure().laneOf(request);
   }
 
   /** Another node leads, or none will. */
@@ -159,29 +161,50 @@ final class Dispatcher {
   }
 
   /**
-   * Proposes, redirects or refuses a new request, unless it has to wait. Call {@link #drain} first.
+   * Proposes, redirects, refuses or queues a new request. Call {@link #drain} first.
    *
-   * @param mayThrottle whether the request is subject to back pressure
-   * @return the state in which the request has to wait, or {@link State#ENDED}
+   * @param urgent whether the request frees a lock, whatever it looks like
    */
-  State offer(WriteRequest request, boolean mayThrottle, long nowNanos) {
+  void offer(WriteRequest request, boolean urgent, long nowNanos) {
     if (availability.mustWait(request, nowNanos)) {
-      return State.HELD;
+      var write = new QueuedWrite(request);
+      if (fits(write, queued.refusal(write))) {
+        queued.moveTo(write, State.HELD);
+      }
+      return;
     }
     Leader leader = availability.openLeader();
     if (leader == null) {
       request.waiter().refused(availability.redirect());
-      return State.ENDED;
+      return;
     }
-    if (mayThrottle && !logBusy && mustThrottle(request, leader)) {
-      return State.THROTTLED;
+    WriteLane lane = urgent ? WriteLane.LOCKS : laneOf(request, leader);
+    if (logBusy || throttle.mustWait(request, lane, leader, nowNanos)) {
+      enterLane(request, lane, nowNanos);
+    } else if (isBehindClaim(request, leader, nowNanos)) {
+      var write = new QueuedWrite(request);
+      if (fits(write, queued.refusal(write))) {
+        enterLine(write, nowNanos);
+      }
+    } else if (logBusy || propose(request, leader, nowNanos) == Proposal.DEFERRED) {
+      enterLane(request, lane, nowNanos);
     }
-    if (isBehindClaim(request, leader, nowNanos)) {
-      return State.IN_LINE;
+  }
+
+  private void enterLane(WriteRequest request, WriteLane lane, long nowNanos) {
+    var write = new QueuedWrite(request);
+    write.lane = lane;
+    if (fits(write, queued.refusalToThrottle(write))) {
+      queued.throttle(write, nowNanos);
     }
-    return logBusy || propose(request, leader, nowNanos) == Proposal.DEFERRED
-        ? State.HELD
-        : State.ENDED;
+  }
+
+  /** Refuses a new write if the queue is full. */
+  private static boolean fits(QueuedWrite write, @Nullable Refusal full) {
+    if (full != null) {
+      write.request.waiter().refused(full);
+    }
+    return full == null;
   }
 
   /**
@@ -204,7 +227,7 @@ final class Dispatcher {
   }
 
   /** Puts a write behind the claims on its keys, whatever clock their tickets came from. */
-  void enterLine(QueuedWrite write, long nowNanos) {
+  private void enterLine(QueuedWrite write, long nowNanos) {
     write.ticket = queued.newTicket(nowNanos);
     for (Key key : QueuedWrite.turnsOf(write.request)) {
       QueuedWrite claimant = lines.claimant(key);

@@ -7,6 +7,7 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.Deadlines;
 import io.quorate.core.store.Store;
+import io.quorate.core.write.WriteLane;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ public sealed class QueuedWrite permits WaitingWrite {
           .thenComparingLong(write -> write.arrival);
 
   /** This object and its places in the queue's indexes. */
-  private static final long BYTES = 350;
+  private static final long BYTES = 370;
 
   /** A line and its places in the indexes of {@link WaitLines}. Each write may have its own. */
   private static final long LINE_BYTES = 400;
@@ -39,9 +40,9 @@ public sealed class QueuedWrite permits WaitingWrite {
 
   enum State {
     NEW,
-    /** Waits for a leader or for the log, behind the earlier writes with the same quorum. */
+    /** Waits for a leader, behind the earlier writes with the same quorum. */
     HELD,
-    /** Waits for followers to catch up, or behind such a write of its connection. */
+    /** Waits for capacity on the links or in the log, or behind such a write of its connection. */
     THROTTLED,
     /** Waits in the lines of its keys. */
     IN_LINE,
@@ -64,6 +65,17 @@ public sealed class QueuedWrite permits WaitingWrite {
 
   /** Invariant: set exactly while the write is in line or reserved. */
   @Nullable Line line;
+
+  /** Where the write waits if it is throttled. Does not change while it is. */
+  WriteLane lane = WriteLane.LOCKS;
+
+  /** Since when the write is throttled. */
+  long throttledNanos;
+
+  /** Invariant: set only while both writes are throttled. */
+  @Nullable QueuedWrite earlierOfConnection;
+
+  @Nullable QueuedWrite laterOfConnection;
 
   /** What the budget was charged for the write. */
   long chargedBytes;

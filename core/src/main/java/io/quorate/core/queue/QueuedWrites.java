@@ -98,6 +98,10 @@ final class QueuedWrites {
     return deadlines.size() == 0;
   }
 
+  boolean isFull() {
+    return others >= limits.waitingWrites() || (others > 0 && budget.isFull(Account.HELD));
+  }
+
   boolean anyHeld() {
     return !held.isEmpty();
   }
@@ -139,15 +143,15 @@ final class QueuedWrites {
   }
 
   /**
-   * As {@link #refusal}, for a write that is to be throttled. Those get only a part of the queue,
-   * or they could keep out the default writes that wait for the log or a leader.
+   * As {@link #refusal}, for a write that is to be throttled. Other quorums than the default get
+   * only a part of the queue, or they could keep out default writes.
    */
   @Nullable Refusal refusalToThrottle(QueuedWrite write) {
     boolean full =
-        2L * throttled.size() >= limits.waitingWrites()
-            || throttled.heapBytes() >= budget.limitBytes() / 4 * 3;
-    return full
-        ? tooMany(throttled.size() + " writes wait for followers that are behind")
+        2L * throttled.otherQuorums() >= limits.waitingWrites()
+            || throttled.otherQuorumBytes() >= budget.limitBytes() / 4 * 3;
+    return full && write.lane.hasOtherQuorum()
+        ? tooMany(throttled.otherQuorums() + " writes wait for followers that are behind")
         : refusal(write);
   }
 
@@ -197,6 +201,12 @@ final class QueuedWrites {
   void refuse(QueuedWrite write, Refusal refusal) {
     moveTo(write, State.ENDED);
     write.request.waiter().refused(refusal);
+  }
+
+  /** Makes the write wait in its {@link QueuedWrite#lane}. */
+  void throttle(QueuedWrite write, long nowNanos) {
+    write.throttledNanos = nowNanos;
+    moveTo(write, State.THROTTLED);
   }
 
   /** Every change of a write's state or deadline goes through here. */

@@ -1,54 +1,184 @@
 package io.quorate.core.queue;
 
 import io.quorate.core.data.Invariants;
+import io.quorate.core.write.WriteLane;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The queue's index of the writes that wait for followers to catch up, oldest first. */
+/**
+ * The queue's index of the writes that wait for capacity on the links or in the log. Only the
+ * oldest write of a connection is in its lane, so that a connection's writes keep their order and
+ * hold up no other lane.
+ */
 final class ThrottledWrites {
 
-  private final Set<QueuedWrite> writes = new LinkedHashSet<>();
+  private static final class Lane {
+    final WriteLane kind;
 
-  /** How many of the writes each connection has. Invariant: no count is 0. */
-  private final Map<Integer, Integer> byConnection = new HashMap<>();
+    /** Oldest first. */
+    final Set<QueuedWrite> writes = new LinkedHashSet<>();
 
-  private long heapBytes;
+    /** The lanes that take turns are served in the order of this number (fair queueing). */
+    long servedBytes;
+
+    /** The deadline of the write that came last, even if it is behind another of its connection. */
+    long newestDeadlineNanos;
+
+    Lane(WriteLane kind) {
+      this.kind = kind;
+    }
+  }
+
+  private static final Comparator<Lane> TURNS =
+      Comparator.<Lane, Boolean>comparing(lane -> lane.kind != WriteLane.LOCKS)
+          .thenComparing(lane -> lane.kind == WriteLane.SMALLER_QUORUM)
+          .thenComparingLong(lane -> lane.servedBytes);
+
+  private final Map<WriteLane, Lane> lanes = new EnumMap<>(WriteLane.class);
+
+  /** The lanes that have writes. Invariant: sorted by {@link #TURNS}. */
+  private final List<Lane> occupied = new ArrayList<>();
+
+  /** The newest write of each connection, which links to the earlier ones. */
+  private final Map<Integer, QueuedWrite> newestByConnection = new HashMap<>();
+
+  /** Where a lane resumes after it was empty. It saves up no turns meanwhile. */
+  private long currentServedBytes;
+
+  /** The number and the heap of the writes that do not have the default quorum. */
+  private int otherQuorums;
+
+  private long otherQuorumBytes;
+
+  ThrottledWrites() {
+    for (WriteLane kind : WriteLane.values()) {
+      lanes.put(kind, new Lane(kind));
+    }
+  }
 
   void add(QueuedWrite write) {
-    writes.add(write);
-    heapBytes += write.chargedBytes;
-    byConnection.merge(write.request.waiter().connection(), 1, Integer::sum);
+    count(write, 1);
+    laneOf(write).newestDeadlineNanos = write.request.deadlineNanos();
+    int connection = write.request.waiter().connection();
+    QueuedWrite earlier = connection == 0 ? null : newestByConnection.put(connection, write);
+    if (earlier == null) {
+      enterLane(write);
+    } else {
+      earlier.laterOfConnection = write;
+      write.earlierOfConnection = earlier;
+    }
   }
 
   void remove(QueuedWrite write) {
-    boolean removed = writes.remove(write);
-    Invariants.check(removed, "a queued write is in the index of its state");
-    heapBytes -= write.chargedBytes;
-    byConnection.computeIfPresent(
-        write.request.waiter().connection(), (same, count) -> count == 1 ? null : count - 1);
+    count(write, -1);
+    QueuedWrite earlier = write.earlierOfConnection;
+    QueuedWrite later = write.laterOfConnection;
+    write.earlierOfConnection = null;
+    write.laterOfConnection = null;
+    int connection = write.request.waiter().connection();
+    if (later != null) {
+      later.earlierOfConnection = earlier;
+    } else if (earlier != null) {
+      newestByConnection.put(connection, earlier);
+    } else {
+      newestByConnection.remove(connection);
+    }
+    if (earlier != null) {
+      earlier.laterOfConnection = later;
+      return;
+    }
+    if (later != null) {
+      enterLane(later);
+    }
+    leaveLane(write);
   }
 
-  @Nullable QueuedWrite oldest() {
-    return writes.isEmpty() ? null : writes.iterator().next();
+  private void count(QueuedWrite write, int sign) {
+    if (write.lane.hasOtherQuorum()) {
+      otherQuorums += sign;
+      otherQuorumBytes += sign * write.chargedBytes;
+    }
+  }
+
+  private void enterLane(QueuedWrite write) {
+    Lane lane = laneOf(write);
+    if (lane.writes.isEmpty()) {
+      lane.servedBytes = Math.max(lane.servedBytes, currentServedBytes);
+      occupied.add(lane);
+      occupied.sort(TURNS);
+    }
+    lane.writes.add(write);
+  }
+
+  private void leaveLane(QueuedWrite write) {
+    Lane lane = laneOf(write);
+    boolean removed = lane.writes.remove(write);
+    Invariants.check(removed, "a queued write is in the index of its state");
+    if (lane.writes.isEmpty()) {
+      occupied.remove(lane);
+    }
+  }
+
+  /** The write has gone to the leader, which moves its lane back in the turns. */
+  void onServed(QueuedWrite write) {
+    if (write.lane.takesTurns()) {
+      Lane lane = laneOf(write);
+      currentServedBytes = lane.servedBytes;
+      lane.servedBytes += write.chargedBytes;
+      occupied.sort(TURNS);
+    }
+  }
+
+  private Lane laneOf(QueuedWrite write) {
+    return Objects.requireNonNull(lanes.get(write.lane));
+  }
+
+  /** The oldest write of the lane with this place in the turns, from 0; null beyond the last. */
+  @Nullable QueuedWrite first(int place) {
+    return place < occupied.size() ? occupied.get(place).writes.iterator().next() : null;
   }
 
   boolean isEmpty() {
-    return writes.isEmpty();
+    return occupied.isEmpty();
   }
 
-  int size() {
-    return writes.size();
-  }
-
-  long heapBytes() {
-    return heapBytes;
+  boolean includesLane(WriteLane kind) {
+    return !Objects.requireNonNull(lanes.get(kind)).writes.isEmpty();
   }
 
   /** Whether one of the writes came on this connection; 0 stands for none. */
   boolean includesConnection(int connection) {
-    return connection != 0 && byConnection.containsKey(connection);
+    return newestByConnection.containsKey(connection);
+  }
+
+  /** Whether a write of a lane that {@linkplain WriteLane#takesTurns takes turns} waits. */
+  boolean anyAwaitsTurn() {
+    for (int place = 0; place < occupied.size(); place++) {
+      if (occupied.get(place).kind.takesTurns()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The deadline of the newest write in the same lane. */
+  long newestDeadlineNanos(QueuedWrite write) {
+    return laneOf(write).newestDeadlineNanos;
+  }
+
+  int otherQuorums() {
+    return otherQuorums;
+  }
+
+  long otherQuorumBytes() {
+    return otherQuorumBytes;
   }
 }

@@ -28,14 +28,10 @@ public final class WriteQueue {
           Refusal.Kind.QUEUE_TIMEOUT,
           "a key is reserved for a write that has waited longer; send the write again");
 
-  private static final Refusal STILL_BEHIND =
-      new Refusal(
-          Refusal.Kind.QUEUE_TIMEOUT,
-          "the followers have not caught up with earlier writes in time; send the write again");
-
   private final LeaderAvailability availability;
   private final NodeState state;
   private final QueuedWrites queued;
+  private final Throttle throttle;
   private final Dispatcher dispatcher;
 
   /** The last tick at which this node accepted writes. */
@@ -50,7 +46,8 @@ public final class WriteQueue {
     this.availability = availability;
     this.state = state;
     this.queued = new QueuedWrites(state.store(), clock, limits, responses);
-    this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued);
+    this.throttle = new Throttle(queued.throttled(), availability, limits.linkTimeoutNanos());
+    this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued, throttle);
   }
 
   /** The places in use: one for each key with a condition, of each write that waits for it. */
@@ -68,33 +65,32 @@ public final class WriteQueue {
     return dispatcher.isLogBusy();
   }
 
+  /** Whether the links of the default quorum take less than the clients write. */
+  public boolean isCongested(long nowNanos) {
+    return availability.openLeader() != null
+        && !dispatcher.isLogBusy()
+        && throttle.isCongested(nowNanos);
+  }
+
+  /** Whether a write that has to wait for a leader or for capacity would be refused. */
+  public boolean isFull() {
+    return queued.isFull();
+  }
+
   public boolean isEmpty() {
     return queued.isEmpty();
   }
 
   /** As {@code ClientRequests.propose}. */
   public void submit(WriteRequest request, long nowNanos) {
-    submit(request, /* mayThrottle= */ true, nowNanos);
+    submit(request, /* urgent= */ false, nowNanos);
   }
 
-  private void submit(WriteRequest request, boolean mayThrottle, long nowNanos) {
+  private void submit(WriteRequest request, boolean urgent, long nowNanos) {
     if (!queued.isEmpty() || dispatcher.isLogBusy()) {
       dispatcher.drain(nowNanos);
     }
-    State waitsAs = dispatcher.offer(request, mayThrottle, nowNanos);
-    if (waitsAs == State.ENDED) {
-      return;
-    }
-    var write = new QueuedWrite(request);
-    Refusal full =
-        waitsAs == State.THROTTLED ? queued.refusalToThrottle(write) : queued.refusal(write);
-    if (full != null) {
-      request.waiter().refused(full);
-    } else if (waitsAs == State.IN_LINE) {
-      dispatcher.enterLine(write, nowNanos);
-    } else {
-      queued.moveTo(write, waitsAs);
-    }
+    dispatcher.offer(request, urgent, nowNanos);
   }
 
   /** Takes a write that is checked once its conditions hold, after those that came before it. */
@@ -117,7 +113,7 @@ public final class WriteQueue {
       queued.refuse(write, Refusal.unsupported("waiting writes"));
     } else if (leader != null
         && write.options.ticket() == 0
-        && dispatcher.isHeldBack(write.request, leader)) {
+        && throttle.holdsSmallerQuorum(write.request, leader, nowNanos)) {
       // Throttled in its line, the write would claim its keys and so block default writes.
       queued.refuse(write, BackPressure.BEHIND);
     } else if (leader != null) {
@@ -144,10 +140,7 @@ public final class WriteQueue {
       write.abandoned = true;
       withdraw(write);
       if (write.mustBeRevoked()) {
-        submit(
-            write.revocation(revocationQuorum(write), nowNanos),
-            /* mayThrottle= */ false,
-            nowNanos);
+        submit(write.revocation(revocationQuorum(write), nowNanos), /* urgent= */ true, nowNanos);
       }
     }
   }
@@ -225,10 +218,10 @@ public final class WriteQueue {
     if (availability.openLeader() == null || availability.mustWait(write.request, nowNanos)) {
       return availability.notLeading();
     }
-    if (write.state == State.THROTTLED) {
-      return STILL_BEHIND;
+    if (dispatcher.isLogBusy()) {
+      return Refusal.LOG_BUSY;
     }
-    return write.state == State.HELD || dispatcher.isLogBusy() ? Refusal.LOG_BUSY : NO_TURN;
+    return write.state == State.IN_LINE ? NO_TURN : Throttle.STILL_BEHIND;
   }
 
   /** A node that is cut off must not keep its waiting writes from the new leader. */

@@ -266,7 +266,7 @@ public final class MinimumQuorum {
       }
       return false;
     }
-    if (Long.bitCount(followers.usableMask(nowNanos)) < minimum) {
+    if (Long.bitCount(followers.worthWaitingForMask(Followers.NO_TIMEOUT, nowNanos)) < minimum) {
       raise = null;
       return false;
     }

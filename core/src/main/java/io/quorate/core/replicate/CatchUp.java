@@ -224,12 +224,28 @@ final class CatchUp {
   void acknowledge(FollowerProgress follower, long first, long last) {
     VersionSet acknowledged = follower.acknowledged;
     long end = Math.min(last, backlog.last());
-    for (long version = Math.max(first, acknowledged.through() + 1); version <= end; version++) {
+    long start = Math.max(first, acknowledged.through() + 1);
+    if (start <= end) {
+      follower.meter.onWritesAcknowledged(bytesBetween(start - 1, end));
+    }
+    for (long version = start; version <= end; version++) {
       if (acknowledged.add(version)) {
         writes.acknowledge(follower.index, version);
       }
     }
     follower.next = Math.max(follower.next, acknowledged.through() + 1);
+  }
+
+  /**
+   * The size of the mutations in (after, through]. Those that have left the backlog are average.
+   */
+  private long bytesBetween(long after, long through) {
+    long dropped = Math.min(through, backlog.first() - 1) - after;
+    long bytes = backlog.bytesBetween(after, through);
+    if (dropped > 0) {
+      bytes += dropped * backlog.sizeBytes() / Math.max(1, backlog.last() + 1 - backlog.first());
+    }
+    return bytes;
   }
 
   /**
@@ -241,6 +257,7 @@ final class CatchUp {
     if (version <= before || version > backlog.last()) {
       return;
     }
+    follower.meter.onWritesAcknowledged(0); // the follower may have had them before
     follower.acknowledged.addThrough(version);
     follower.next = Math.max(follower.next, follower.acknowledged.through() + 1);
     writes.acknowledgeBetween(follower.index, before, version);

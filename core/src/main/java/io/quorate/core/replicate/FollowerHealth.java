@@ -3,28 +3,26 @@ package io.quorate.core.replicate;
 import io.quorate.core.view.FollowerState;
 
 /**
- * Whether a follower counts. Admission, back pressure, zones, outages, handovers and the status all
- * use this verdict, so that a degraded follower is never worse than a dead one; see
- * docs/internals/degraded.md.
+ * The leader's verdict on a follower. Admission, back pressure, zones, outages, handovers and the
+ * status all use it; see docs/internals/degraded.md.
  */
 enum FollowerHealth {
   /** The follower would acknowledge a new write soon. Only such a follower is streaming. */
-  COUNTS,
+  KEEPS_UP,
 
   /**
-   * The follower does not count, but no write is overdue at it. Only writes that need the follower
-   * wait for it. Without them, a follower that is receiving a snapshot could not show that it keeps
-   * up, and a cluster whose disks are all very slow would confirm nothing.
+   * The follower lags or has yet to enter the epoch, but makes progress. Load alone can cause that,
+   * so a write that needs the follower waits for it, as far as its timeout allows.
    */
-  ON_TRIAL,
+  BEHIND,
 
-  /** The follower is dead, or no better than that. Writes that need it are refused. */
+  /** The follower is dead, or makes no progress. Writes that need it are refused. */
   LOST;
 
   static FollowerHealth of(FollowerProgress follower) {
-    if (follower.state == FollowerState.PROBING || follower.overdue) {
+    if (follower.state == FollowerState.PROBING || follower.stalled) {
       return LOST;
     }
-    return follower.entered && !follower.lagging ? COUNTS : ON_TRIAL;
+    return follower.entered && !follower.lagging ? KEEPS_UP : BEHIND;
   }
 }

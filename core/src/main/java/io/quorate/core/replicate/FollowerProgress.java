@@ -88,9 +88,15 @@ public final class FollowerProgress {
   boolean lagging;
 
   /**
-   * Whether a write is overdue, by the {@link LagDetector}. Invariant: implies {@link #lagging}.
+   * Whether the follower lacks an old write and makes no progress, by the {@link LagDetector}.
+   * Invariant: implies {@link #lagging}.
    */
-  boolean overdue;
+  boolean stalled;
+
+  /** How long a follower that lags needs for the writes that it lacks; 0 if that is not known. */
+  long catchUpNanos;
+
+  final ProgressMeter meter = new ProgressMeter();
 
   /** The follower's process; null before its first reply to this leadership. */
   @Nullable ProcessIdentity process;
@@ -102,9 +108,6 @@ public final class FollowerProgress {
 
   /** When the current process first replied. */
   long processSinceNanos;
-
-  /** When the follower last replied as a new process, or after a link timeout of silence. */
-  long returnedNanos;
 
   /** Whether the current process has entered this epoch. Only then is it sent appends. */
   boolean entered;
@@ -345,7 +348,7 @@ public final class FollowerProgress {
   }
 
   void checkInvariants(long lastVersion) {
-    Invariants.check(lagging || !overdue, "a follower at which a write is overdue lags");
+    Invariants.check(lagging || !stalled, "a follower that has stalled lags");
     Invariants.check(acknowledged.through() < next, "the next version is not acknowledged");
     Invariants.check(next <= lastVersion + 1, "only assigned versions are queued");
     Invariants.check(

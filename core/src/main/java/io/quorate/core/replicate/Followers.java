@@ -22,11 +22,27 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of all of a leader's followers, and the quorum queries over it. */
+/**
+ * The progress of all of a leader's followers, and the quorum queries over it. In a mask, bit f is
+ * follower f, and only voters have one. Each mask has its own question:
+ *
+ * <ul>
+ *   <li>{@link #connectedMask}: can the leader reach the follower?
+ *   <li>{@link #worthWaitingForMask}: can a write with a given timeout wait for the follower?
+ *   <li>{@link #keepingUpMask}: would the follower acknowledge a new write soon?
+ *   <li>{@link #streamingMask}: is the follower sent each new write at once?
+ * </ul>
+ */
 public final class Followers {
 
   /** The maximum number of followers. */
   public static final int MAX = 63;
+
+  /** For {@link #worthWaitingForMask}, to get all followers that make progress. */
+  public static final long NO_TIMEOUT = Long.MAX_VALUE;
+
+  /** A rate can change, so a follower is too late only if it needs this many times the timeout. */
+  private static final int CATCH_UP_MARGIN = 2;
 
   /**
    * How far a voter that has entered the epoch has come.
@@ -288,32 +304,38 @@ public final class Followers {
     return count(follower -> follower.state == FollowerState.STREAMING);
   }
 
-  /** The streaming voters: bit f is follower f. */
+  /** The voters that get each write as soon as it is appended, and do not lag. */
   public long streamingMask() {
     return mask(follower -> follower.state == FollowerState.STREAMING);
   }
 
-  /** The voters that are streaming or catching up, however far behind they are. */
-  public long reachableMask() {
-    return mask(follower -> follower.state != FollowerState.PROBING);
+  /** The voters that are streaming or catching up, and have not fallen silent. */
+  public long connectedMask(long nowNanos) {
+    return mask(follower -> isConnected(follower, nowNanos));
   }
 
-  /** The voters that are not {@linkplain FollowerHealth#LOST lost}, and have not fallen silent. */
-  public long usableMask(long nowNanos) {
+  /**
+   * The voters that are not {@linkplain FollowerHealth#LOST lost}, and not known to be too far
+   * behind for a new write with this timeout.
+   */
+  public long worthWaitingForMask(long timeoutNanos, long nowNanos) {
     long mask = 0;
     for (int i = 0; i < voters.size(); i++) {
       FollowerProgress voter = voters.get(i);
-      if (voter.health() != FollowerHealth.LOST && isConnected(voter, nowNanos)) {
+      if (voter.health() != FollowerHealth.LOST
+          && isConnected(voter, nowNanos)
+          && (!voter.lagging || voter.catchUpNanos / CATCH_UP_MARGIN <= timeoutNanos)) {
         mask |= 1L << voter.index;
       }
     }
     return mask;
   }
 
-  /** The voters that {@linkplain FollowerHealth#COUNTS count}, and have not fallen silent. */
+  /** The voters that {@linkplain FollowerHealth#KEEPS_UP keep up}, and have not fallen silent. */
   public long keepingUpMask(long nowNanos) {
     return mask(
-        follower -> follower.health() == FollowerHealth.COUNTS && isConnected(follower, nowNanos));
+        follower ->
+            follower.health() == FollowerHealth.KEEPS_UP && isConnected(follower, nowNanos));
   }
 
   /**
@@ -342,15 +364,11 @@ public final class Followers {
     return mask;
   }
 
-  /** In how many zones the leader and the connected voters are; at least 1. */
-  public int connectedZones(long nowNanos) {
-    return zones.spannedBy(mask(follower -> isConnected(follower, nowNanos)));
-  }
-
   public ZoneStatus zoneStatus(long nowNanos) {
     return zones.status(keepingUpMask(nowNanos));
   }
 
+  /** How many voters the {@link #connectedMask} has. */
   public int connected(long nowNanos) {
     int connected = 0;
     for (int i = 0; i < voters.size(); i++) {
@@ -378,6 +396,7 @@ public final class Followers {
   /** The follower reports that it is receiving a large request. */
   public void onTransferProgress(int follower, long nowNanos) {
     get(follower).recordContact(nowNanos);
+    get(follower).meter.onTransferProgress();
   }
 
   boolean isConnected(FollowerProgress follower, long nowNanos) {
@@ -406,6 +425,7 @@ public final class Followers {
               follower.state == FollowerState.PROBING ? 0 : follower.inFlight(),
               follower.contacted ? follower.lastContactNanos : null,
               follower.problem,
+              follower.health() != FollowerHealth.LOST,
               !follower.voter));
     }
     return views;
@@ -417,10 +437,7 @@ public final class Followers {
 
   /** Whether the follower gets each write as soon as it is appended, and does not lag. */
   public boolean isStreaming(int follower, long nowNanos) {
-    FollowerProgress progress = get(follower);
-    return progress.health() == FollowerHealth.COUNTS
-        && progress.state == FollowerState.STREAMING
-        && isConnected(follower, nowNanos);
+    return get(follower).state == FollowerState.STREAMING && isConnected(follower, nowNanos);
   }
 
   /** The latest finding that the follower has lost acknowledged writes; null if there is none. */

@@ -123,7 +123,7 @@ public final class OutgoingSnapshot {
     return number == first || (number < first && process.equals(acknowledgedBy));
   }
 
-  private static long sizeBytes(SnapshotChunk chunk) {
+  static long sizeBytes(SnapshotChunk chunk) {
     return chunk.mutations().stream().mapToLong(Mutation::sizeBytes).sum();
   }
 }

@@ -1,36 +1,57 @@
 package io.quorate.core.replicate;
 
 import io.quorate.core.state.Backlog;
+import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.view.FollowerState;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * Measures how much each follower can take without a long queue on its link: as many bytes as it
- * has acknowledged in the last two round trips and an eighth of a link timeout.
+ * has acknowledged in the last two round trips and a part of a link timeout.
  *
- * <p>So a narrow link queues for about that eighth, while a distant but wide one takes more with
- * each round trip. The measure is in bytes, because a client can queue minutes of traffic before
- * the first of its writes is late.
+ * <p>So a narrow link queues for about that part, while a distant but wide one takes more with each
+ * round trip. The measure is in bytes, because a client can queue minutes of traffic before the
+ * first of its writes is late.
+ *
+ * <p>Each mask has only voters that are not {@linkplain FollowerHealth#LOST lost}: bit f is
+ * follower f.
  */
 public final class ReplicationPace {
 
-  /** A link may queue writes for this part of a link timeout. */
-  private static final int QUEUE_DIVISOR = 8;
+  /** Each kind of write may always have this many bytes outstanding: 0.26 s at 2 Mbit/s. */
+  private static final long ALLOWANCE_BYTES = 64 << 10;
 
-  /** Ages are sampled at ticks, so a write may be older by this part of a link timeout. */
-  private static final int AGE_ERROR_DIVISOR = 64;
+  /** A link may queue writes for this part of a link timeout. */
+  private static final int QUEUE_DIVISOR = 4;
+
+  /** Smaller quorums fill a link only up to this part, which leaves the rest to default writes. */
+  private static final int SHORT_QUEUE_DIVISOR = 8;
+
+  /** Beyond that, they get this part of what the follower takes, so that it catches up. */
+  private static final int SHARE_DIVISOR = 4;
 
   private static final long NO_SESSION = -1;
 
-  private static final class Link {
-    /** The versions that the follower has acknowledged. Old ones no longer count for its pace. */
+  /** The versions that a follower has acknowledged. Those before a period no longer count. */
+  private static final class Window {
     final VersionAges acknowledged = new VersionAges();
+    long periodNanos;
+
+    void tick(long base, long newPeriodNanos, long nowNanos) {
+      periodNanos = newPeriodNanos;
+      acknowledged.tick(base, periodNanos, nowNanos);
+    }
+  }
+
+  private static final class Link {
+    final Window full = new Window();
+    final Window brief = new Window();
 
     /** The assigned versions. Old ones have passed the injected delay. */
     final VersionAges delayed = new VersionAges();
 
-    /** The session that {@link #acknowledged} describes. */
+    /** The session that the windows describe. */
     long session = NO_SESSION;
 
     /** The round trip of a heartbeat that has not queued behind writes; 0 before the first. */
@@ -38,20 +59,40 @@ public final class ReplicationPace {
 
     long injectedDelayNanos;
     final DiskLatency disk = new DiskLatency();
+
+    /** The follower's base at the last tick, and since when the link has waited for a later one. */
+    long base;
+
+    long waitingSinceNanos;
+
+    /** The longer of that wait and the one before it. */
+    long gapNanos;
+
+    /** What smaller quorums have left of their share. The last write may make it negative. */
+    long shareBytes;
+
+    /** The follower's {@link ProgressMeter#deliveredBytes} that the share includes. */
+    long sharedThroughBytes;
   }
 
   private final List<FollowerProgress> followers;
   private final Backlog backlog;
   private final long linkTimeoutNanos;
+  private final long allowanceBytes;
   private final Link[] links;
-  private final VersionAges assigned = new VersionAges();
 
-  ReplicationPace(List<FollowerProgress> followers, Backlog backlog, long linkTimeoutNanos) {
+  ReplicationPace(List<FollowerProgress> followers, Backlog backlog, LeaderLimits limits) {
     this.followers = followers;
     this.backlog = backlog;
-    this.linkTimeoutNanos = linkTimeoutNanos;
+    this.linkTimeoutNanos = limits.linkTimeoutNanos();
+    this.allowanceBytes = Math.min(ALLOWANCE_BYTES, limits.windowBytes());
     this.links = new Link[followers.size()];
     Arrays.setAll(links, follower -> new Link());
+  }
+
+  /** So many bytes of one kind of write may be outstanding at any pace. */
+  public long allowanceBytes() {
+    return allowanceBytes;
   }
 
   /** Sets the longest injected delay of a link. A write in that delay is in no queue. */
@@ -62,19 +103,22 @@ public final class ReplicationPace {
   /** A queue must not lengthen the round trip, or the longer one would allow a longer queue. */
   void onHeartbeatReply(FollowerProgress follower, long roundTripNanos) {
     Link link = links[follower.index];
-    boolean idle = follower.snapshot == null && link.acknowledged.oldThrough() == backlog.last();
+    boolean idle =
+        follower.snapshot == null && link.brief.acknowledged.oldThrough() == backlog.last();
     if (idle || link.roundTripNanos == 0 || roundTripNanos < link.roundTripNanos) {
       link.roundTripNanos = roundTripNanos;
     }
   }
 
   void tick(long nowNanos) {
-    assigned.tick(backlog.last(), linkTimeoutNanos, nowNanos);
     for (FollowerProgress follower : followers) {
       Link link = links[follower.index];
+      long base = follower.base();
       if (link.session != follower.session) {
         // What a follower already had, or gets in a snapshot, says nothing about its pace.
-        link.acknowledged.restartAt(follower.base());
+        link.full.acknowledged.restartAt(base);
+        link.brief.acknowledged.restartAt(base);
+        link.waitingSinceNanos = nowNanos;
         link.session = follower.state == FollowerState.PROBING ? NO_SESSION : follower.session;
       }
       link.disk.tick(follower, backlog, nowNanos);
@@ -82,58 +126,103 @@ public final class ReplicationPace {
           Math.max(
               link.roundTripNanos + link.injectedDelayNanos,
               Math.min(link.disk.nanos(), linkTimeoutNanos));
-      long periodNanos = 2 * distanceNanos + linkTimeoutNanos / QUEUE_DIVISOR;
-      link.acknowledged.tick(follower.base(), periodNanos, nowNanos);
+      link.full.tick(base, 2 * distanceNanos + linkTimeoutNanos / QUEUE_DIVISOR, nowNanos);
+      link.brief.tick(base, 2 * distanceNanos + linkTimeoutNanos / SHORT_QUEUE_DIVISOR, nowNanos);
       link.delayed.tick(backlog.last(), link.injectedDelayNanos, nowNanos);
+      measureGap(link, base, nowNanos);
+      creditShare(link, follower);
     }
   }
 
-  /** The voters that {@linkplain FollowerHealth#COUNTS count}: bit f is follower f. */
-  public long countingMask() {
+  private void measureGap(Link link, long base, long nowNanos) {
+    long waitedNanos = nowNanos - link.waitingSinceNanos;
+    if (base != link.base) {
+      link.base = base;
+      link.gapNanos = waitedNanos;
+      link.waitingSinceNanos = nowNanos;
+    } else if (base >= backlog.last()) {
+      link.waitingSinceNanos = nowNanos;
+    } else {
+      link.gapNanos = Math.max(link.gapNanos, waitedNanos);
+    }
+  }
+
+  /** An unused share does not add up, or a burst could fill a link that has become narrow. */
+  private void creditShare(Link link, FollowerProgress follower) {
+    long deliveredBytes = follower.meter.deliveredBytes();
+    if (follower.health() == FollowerHealth.LOST || link.base >= backlog.last()) {
+      link.shareBytes = allowanceBytes;
+    } else if (deliveredBytes > link.sharedThroughBytes) {
+      long earnedBytes = (deliveredBytes - link.sharedThroughBytes) / SHARE_DIVISOR;
+      link.shareBytes = Math.min(link.shareBytes, allowanceBytes) + earnedBytes;
+    }
+    link.sharedThroughBytes = deliveredBytes;
+  }
+
+  /**
+   * Charges a write with a smaller quorum to every follower's share. Earlier debts are dropped:
+   * those writes have passed because the link had capacity.
+   */
+  public void chargeShare(long bytes) {
+    for (Link link : links) {
+      link.shareBytes = Math.max(0, link.shareBytes) - bytes;
+    }
+  }
+
+  /** The followers to which no version through this one is still on its way. */
+  public long holdingMask(long version) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      mask |= counts(followers.get(i)) ? 1L << i : 0;
+      mask |= setsPace(i) && followers.get(i).base() >= version ? 1L << i : 0;
     }
     return mask;
   }
 
-  /** The counting voters that have all versions through this one, or can take this many bytes. */
-  public long withCapacityMask(long version, long bytes) {
+  /** The followers whose links can take this many more bytes. */
+  public long withCapacityMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      FollowerProgress follower = followers.get(i);
-      if (counts(follower) && (follower.base() >= version || canTake(follower, bytes))) {
-        mask |= 1L << i;
-      }
+      mask |= setsPace(i) && canTake(i, links[i].full, bytes) ? 1L << i : 0;
     }
     return mask;
   }
 
-  /** The counting voters that lack no write of this age, which is below a link timeout. */
-  public long fasterThanMask(long ageNanos, long nowNanos) {
+  /** The followers whose links can take this many more bytes with a smaller quorum. */
+  public long withShortQueueMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      FollowerProgress follower = followers.get(i);
-      long behindNanos = assigned.ageNanos(follower.base() + 1, linkTimeoutNanos, nowNanos);
-      if (counts(follower) && behindNanos + linkTimeoutNanos / AGE_ERROR_DIVISOR < ageNanos) {
-        mask |= 1L << i;
-      }
+      mask |= setsPace(i) && canTake(i, links[i].brief, bytes) ? 1L << i : 0;
     }
     return mask;
   }
 
-  private static boolean counts(FollowerProgress follower) {
-    return follower.voter && follower.health() == FollowerHealth.COUNTS;
+  /** The followers of whose pace smaller quorums have not used up their share. */
+  public long withShareLeftMask() {
+    long mask = 0;
+    for (int i = 0; i < links.length; i++) {
+      mask |= setsPace(i) && links[i].shareBytes > 0 ? 1L << i : 0;
+    }
+    return mask;
   }
 
-  private boolean canTake(FollowerProgress follower, long bytes) {
-    Link link = links[follower.index];
+  private boolean setsPace(int index) {
+    FollowerProgress follower = followers.get(index);
+    return follower.voter && follower.health() != FollowerHealth.LOST;
+  }
+
+  private boolean canTake(int index, Window window, long bytes) {
+    FollowerProgress follower = followers.get(index);
+    Link link = links[index];
     long base = follower.base();
     long sent = link.injectedDelayNanos == 0 ? backlog.last() : link.delayed.oldThrough();
     if (base >= sent) {
       return true;
     }
-    long recentBytes = backlog.bytesBetween(link.acknowledged.oldThrough(), base);
+    long recentBytes = backlog.bytesBetween(window.acknowledged.oldThrough(), base);
+    if (link.gapNanos > window.periodNanos) {
+      // One reply covers a whole batch. If all of a slow batch counted, the next would be as large.
+      recentBytes = (long) ((double) recentBytes * window.periodNanos / link.gapNanos);
+    }
     return link.session == follower.session
         && backlog.bytesBetween(base, sent) + bytes <= recentBytes;
   }

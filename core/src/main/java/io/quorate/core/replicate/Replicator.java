@@ -85,8 +85,7 @@ public final class Replicator {
     this.followers = followers;
     this.standing = standing;
     this.catchUp = new CatchUp(claim, state, writes, followers.lag(), outbox, limits, numbers);
-    this.pace =
-        new ReplicationPace(followers.all(), state.history().backlog(), limits.linkTimeoutNanos());
+    this.pace = new ReplicationPace(followers.all(), state.history().backlog(), limits);
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
@@ -149,7 +148,7 @@ public final class Replicator {
     pace.tick(nowNanos);
     for (FollowerProgress follower : followers.all()) {
       follower.checkInvariants(state.history().backlog().last());
-      followers.lag().update(follower);
+      followers.lag().measure(follower);
       if (follower.state != FollowerState.PROBING
           && follower.isSilent(nowNanos - follower.pausedNanos, limits.linkTimeoutNanos())) {
         backOff(follower, nowNanos);
@@ -173,7 +172,7 @@ public final class Replicator {
   }
 
   private LeaderHeartbeat heartbeat(FollowerProgress follower, long nowNanos) {
-    boolean couldLead = follower.health() == FollowerHealth.COUNTS && !follower.diskFull;
+    boolean couldLead = follower.health() == FollowerHealth.KEEPS_UP && !follower.diskFull;
     LeaderHealth health =
         standing
             .health(follower.roundTripNanos, couldLead, nowNanos)
@@ -237,7 +236,7 @@ public final class Replicator {
     }
     if (!reply.process().equals(follower.process)
         || follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
-      follower.returnedNanos = nowNanos;
+      follower.meter.onReturned();
     }
     follower.recordContact(nowNanos);
     follower.problem = null;
@@ -489,6 +488,7 @@ public final class Replicator {
       return;
     }
     follower.recordContact(nowNanos);
+    follower.meter.onChunkAcknowledged(OutgoingSnapshot.sizeBytes(chunk));
     if (chunk.last()) {
       follower.snapshot = null;
       follower.entered = true;
@@ -596,6 +596,7 @@ public final class Replicator {
     follower.retryNanos = Math.min(2 * follower.retryNanos, limits.heartbeatMaxNanos());
     follower.lastReply = null;
     follower.problem = null;
+    follower.meter.onLinkFailed();
     resetLink(follower);
     outbox.disconnect(follower.index);
   }

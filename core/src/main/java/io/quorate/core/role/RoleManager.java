@@ -588,7 +588,7 @@ public final class RoleManager {
         || (isNew
             && (leader.followers().connected(nowNanos)
                     < Math.min(writeQuorum, leader.followers().size())
-                || leader.followers().connectedZones(nowNanos)
+                || leader.zones().spannedBy(leader.followers().connectedMask(nowNanos))
                     < Math.min(zones, leader.zones().possible())));
   }
 

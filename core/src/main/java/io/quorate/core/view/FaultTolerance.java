@@ -14,10 +14,19 @@ import io.quorate.core.state.ElectionQuorum;
 public record FaultTolerance(
     int nodes, int available, int defaultQuorum, QuorumStatus quorums, ZoneStatus zones) {
   public int failures() {
-    return Math.max(0, Math.min(spareNodes(), zones.failures()));
+    return Math.max(0, Math.min(spareForWrites(), zones.failures()));
   }
 
-  private int spareNodes() {
+  /**
+   * How many more nodes may fail while the rest can elect a leader. A follower that lags is not
+   * counted on here either, so this exceeds {@link #failures} only if writes need more than an
+   * election does.
+   */
+  public int spareForElection() {
+    return Math.max(0, available - neededToElect());
+  }
+
+  private int spareForWrites() {
     return available - Math.max(neededToElect(), neededToWrite());
   }
 
@@ -40,7 +49,7 @@ public record FaultTolerance(
 
   /** Why no more nodes may fail. */
   public String reason() {
-    if (zones.failures() < spareNodes()) {
+    if (zones.failures() < spareForWrites()) {
       return zones.available()
           + " of "
           + Plural.of(zones.all().size(), "zone")

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastContactNanos the monotonic time of the latest reply; null before the first
  * @param problem why the follower is unusable although it responds; null if it is usable or does
  *     not respond
+ * @param progressing whether the follower is connected, and keeps up or makes progress
  * @param learner whether the follower is a learner
  */
 public record FollowerView(
@@ -23,6 +24,7 @@ public record FollowerView(
     long inFlight,
     @Nullable Long lastContactNanos,
     @Nullable String problem,
+    boolean progressing,
     boolean learner) {
 
   /** The problem of an empty follower, which may be new or may have lost its data. */

@@ -96,7 +96,7 @@ final class Admission {
           "w=" + required + " was requested, but the minimum write quorum is " + minimum.fixed());
     }
 
-    int usable = Long.bitCount(followers.usableMask(nowNanos));
+    int usable = Long.bitCount(worthWaitingFor(request, nowNanos));
     int needed = minimum.followersNeededFor(required);
     if (usable >= needed) {
       return null;
@@ -118,10 +118,14 @@ final class Admission {
             + (behind == 0 ? "" : ", besides " + Plural.of(behind, "that lags", "that lag")));
   }
 
+  private long worthWaitingFor(@Nullable WriteRequest request, long nowNanos) {
+    long timeoutNanos = request == null ? Followers.NO_TIMEOUT : request.deadlineNanos() - nowNanos;
+    return followers.worthWaitingForMask(timeoutNanos, nowNanos);
+  }
+
   /**
-   * Whether the write may wait for a lost follower that is still connected. A renewal keeps its
-   * lock even if it is confirmed late, so a lag that other clients have caused must not keep it
-   * out.
+   * Whether the write may wait for any follower that is still connected. A renewal keeps its lock
+   * even if it is confirmed late, so a lag that other clients have caused must not keep it out.
    */
   private boolean mayWaitForLag(@Nullable WriteRequest request) {
     return request == null
@@ -131,19 +135,16 @@ final class Admission {
 
   private @Nullable Refusal checkZones(WriteRequest request, long nowNanos) {
     int required = request.zones();
-    int usable = followers.zones().spannedBy(followers.usableMask(nowNanos));
-    if (usable >= required
-        || (followers.connectedZones(nowNanos) >= required && mayWaitForLag(request))) {
+    int usable = followers.zones().spannedBy(worthWaitingFor(request, nowNanos));
+    int connected = followers.zones().spannedBy(followers.connectedMask(nowNanos));
+    if (usable >= required || (connected >= required && mayWaitForLag(request))) {
       return required > followers.zones().spannedBy(followers.streamingMask())
           ? checkOverdue()
           : null;
     }
     int possible = followers.zones().possible();
     String needs = "the write needs " + required + " zones, but ";
-    String nodes =
-        usable == followers.connectedZones(nowNanos)
-            ? "the connected nodes"
-            : "the nodes that keep up";
+    String nodes = usable == connected ? "the connected nodes" : "the nodes that keep up";
     return possible < required
         ? new Refusal(
             Refusal.Kind.IMPOSSIBLE_QUORUM,

@@ -3,16 +3,18 @@ package io.quorate.core.write;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.DefaultQuorum;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.ReplicationPace;
 import io.quorate.core.state.LeaderLimits;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongPredicate;
 
 /**
- * Keeps clients that do not wait for the default quorum from filling the links that it needs. Such
- * a client has chosen a smaller quorum or a short timeout, so no response slows it down. Its writes
- * are <em>unpaced</em>, and default writes would queue behind them.
- *
- * <p>Unpaced writes pass while few of their bytes are outstanding, or the followers keep {@link
- * ReplicationPace pace}. They also pass while too few followers count for a default write.
+ * Keeps the links of the default quorum short. Nothing overtakes a write once it is on a link, so
+ * the writes beyond the followers' {@link ReplicationPace pace} wait in the leader's queue, where a
+ * renewal can pass them. See docs/internals/writes.md#back-pressure.
  */
 public final class BackPressure {
 
@@ -23,72 +25,37 @@ public final class BackPressure {
           "the followers are behind, and this write would not wait for them; send it again later,"
               + " or with the default quorum and timeout");
 
-  /** This many bytes of unpaced writes may always be outstanding: 0.26 s at 2 Mbit/s. */
-  private static final long ALLOWANCE_BYTES = 64 << 10;
-
-  /** The allowance is tracked in this many parts. */
-  private static final int PARTS = 16;
+  private record Lane(Allowance allowance, LaneLatency latency) {}
 
   private final DefaultQuorum defaultQuorum;
+  private final Followers followers;
   private final ReplicationPace pace;
-  private final long linkTimeoutNanos;
-  private final long partBytes;
+  private final Map<WriteLane, Lane> lanes = new EnumMap<>(WriteLane.class);
 
-  /** A ring of the versions that completed the latest parts. */
-  private final long[] partEnds = new long[PARTS];
-
-  /** The oldest place in {@link #partEnds}. */
-  private int oldestPart;
-
-  /** The bytes since the latest part ended. Invariant: below {@link #partBytes}. */
-  private long openBytes;
-
-  BackPressure(DefaultQuorum defaultQuorum, ReplicationPace pace, LeaderLimits limits) {
+  BackPressure(
+      DefaultQuorum defaultQuorum, Followers followers, ReplicationPace pace, LeaderLimits limits) {
     this.defaultQuorum = defaultQuorum;
+    this.followers = followers;
     this.pace = pace;
-    this.linkTimeoutNanos = limits.linkTimeoutNanos();
-    this.partBytes = Math.max(1, Math.min(ALLOWANCE_BYTES, limits.windowBytes()) / PARTS);
-  }
-
-  /**
-   * Whether the request has a smaller quorum than the default. A late renewal would lose a lock.
-   */
-  public boolean appliesTo(WriteRequest request) {
-    return defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())
-        && !keepsOrFreesLock(request);
-  }
-
-  /** Whether a request to which back pressure {@link #appliesTo applies} has to wait. */
-  public boolean holds(WriteRequest request) {
-    return isShortOfFollowers(withCapacityFor(request));
-  }
-
-  /**
-   * Whether the followers are further behind than the request's short timeout. Such a request is
-   * not held, because its timeout would end before they have caught up.
-   */
-  boolean refuses(WriteRequest request, long nowNanos) {
-    if (!hasShortTimeout(request, nowNanos)) {
-      return false;
+    for (WriteLane lane : WriteLane.values()) {
+      var allowance = new Allowance(pace.allowanceBytes());
+      lanes.put(lane, new Lane(allowance, new LaneLatency(limits.linkTimeoutNanos())));
     }
-    long able = withCapacityFor(request);
-    long timeoutNanos = request.deadlineNanos() - nowNanos;
-    return isShortOfFollowers(able)
-        && isShortOfFollowers(able | pace.fasterThanMask(timeoutNanos, nowNanos))
-        && !defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())
-        && !keepsOrFreesLock(request);
   }
 
-  private long withCapacityFor(WriteRequest request) {
-    return pace.withCapacityMask(partEnds[oldestPart], request.sizeBytes());
-  }
-
-  private boolean isShortOfFollowers(long able) {
-    return !defaultQuorum.isMetBy(able) && defaultQuorum.isMetBy(pace.countingMask());
-  }
-
-  private boolean hasShortTimeout(WriteRequest request, long nowNanos) {
-    return request.deadlineNanos() < nowNanos + linkTimeoutNanos;
+  public WriteLane laneOf(WriteRequest request) {
+    if (keepsOrFreesLock(request)) {
+      return WriteLane.LOCKS;
+    }
+    if (defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())) {
+      return WriteLane.SMALLER_QUORUM;
+    }
+    if (defaultQuorum.isLessThan(request.writeQuorum(), request.zones())) {
+      return WriteLane.LARGER_QUORUM;
+    }
+    return request.sizeBytes() <= WriteRequest.SMALL_BYTES
+        ? WriteLane.SMALL_DEFAULT
+        : WriteLane.LARGE_DEFAULT;
   }
 
   /**
@@ -104,16 +71,58 @@ public final class BackPressure {
         && request.isRenewalOrDelete();
   }
 
-  /** Counts the write if it is unpaced. */
-  void onAppended(WriteRequest request, Write write, long nowNanos) {
-    if (!hasShortTimeout(request, nowNanos) && !appliesTo(request)) {
-      return;
+  /**
+   * Whether the request has to wait for the followers of the default quorum.
+   *
+   * @param hasTurn whether the links' spare capacity is this lane's. If not, the request may use
+   *     only what is set aside for its lane
+   */
+  public boolean holds(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
+    if (lane == WriteLane.LOCKS) {
+      return false;
     }
-    openBytes = Math.min(openBytes + write.sizeBytes(), PARTS * partBytes);
-    while (openBytes >= partBytes) {
-      openBytes -= partBytes;
-      partEnds[oldestPart] = write.version();
-      oldestPart = (oldestPart + 1) % PARTS;
+    long able = pace.holdingMask(stateOf(lane).allowance().exceededThrough());
+    if (defaultQuorum.isMetBy(able)) {
+      return false;
     }
+    if (lane == WriteLane.SMALLER_QUORUM) {
+      able |= pace.withShareLeftMask();
+      able |= hasTurn ? pace.withShortQueueMask(request.sizeBytes()) : 0;
+      return !defaultQuorum.isMetBy(able) && isWorthWaiting(Followers.NO_TIMEOUT, nowNanos);
+    }
+    able |= hasTurn ? pace.withCapacityMask(request.sizeBytes()) : 0;
+    // A write that cannot wait for the followers goes on, and the leader refuses it at once.
+    return !defaultQuorum.isMetBy(able)
+        && isWorthWaiting(request.deadlineNanos() - nowNanos, nowNanos);
+  }
+
+  private boolean isWorthWaiting(long timeoutNanos, long nowNanos) {
+    return defaultQuorum.isMetBy(followers.worthWaitingForMask(timeoutNanos, nowNanos));
+  }
+
+  /** How long the lane's recent writes were pending, up to a link timeout. */
+  public long latencyNanos(WriteLane lane) {
+    return stateOf(lane).latency().nanos();
+  }
+
+  /** The request has become this many bytes of mutations, which end at this version. */
+  void onAppended(WriteRequest request, long version, long bytes, long nowNanos) {
+    WriteLane lane = laneOf(request);
+    Lane state = stateOf(lane);
+    state.allowance().onAppended(version, bytes);
+    state.latency().onAppended(version, nowNanos);
+    if (lane == WriteLane.SMALLER_QUORUM) {
+      pace.chargeShare(bytes);
+    }
+  }
+
+  void tick(LongPredicate isVisible, long nowNanos) {
+    for (Lane lane : lanes.values()) {
+      lane.latency().tick(isVisible, nowNanos);
+    }
+  }
+
+  private Lane stateOf(WriteLane lane) {
+    return Objects.requireNonNull(lanes.get(lane));
   }
 }

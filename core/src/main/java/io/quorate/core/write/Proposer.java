@@ -46,7 +46,6 @@ final class Proposer {
   private final QuorumContact contact;
   private final Replicator replicator;
   private final DefaultQuorum defaultQuorum;
-  private final BackPressure backPressure;
   private final PendingResponses responses;
 
   Proposer(
@@ -55,7 +54,6 @@ final class Proposer {
       StuckWriteReleaser releaser,
       Replicator replicator,
       DefaultQuorum defaultQuorum,
-      BackPressure backPressure,
       LeaderContext context) {
     this.state = context.state();
     this.store = state.store();
@@ -67,7 +65,6 @@ final class Proposer {
     this.contact = context.contact();
     this.replicator = replicator;
     this.defaultQuorum = defaultQuorum;
-    this.backPressure = backPressure;
     this.responses = context.responses();
     this.admission = new Admission(confirmer, defaultQuorum, context);
     this.deduplicator = new Deduplicator(state);
@@ -128,9 +125,6 @@ final class Proposer {
     Refusal refusal = deduplicator.refusal(resolved, timeMillis);
     if (refusal == null) {
       refusal = admission.refusal(resolved, nowNanos);
-    }
-    if (refusal == null && backPressure.refuses(request, nowNanos)) {
-      refusal = BackPressure.BEHIND;
     }
     if (refusal == null) {
       refusal = expirer.deleteBeforeConditions(resolved, nowNanos);
@@ -223,7 +217,6 @@ final class Proposer {
     minimum.lowerFor(resolved.writeQuorum(), nowNanos);
     Receipt receipt = deduplicator.receipt(resolved, results, timeMillis);
     Write write = writes.append(resolved, receipt, results, timeMillis);
-    backPressure.onAppended(resolved, write, nowNanos);
     replicate(write);
     responses.add(new FirstResponse(resolved, write, writes.pending()));
     return Proposal.APPENDED;

@@ -72,7 +72,7 @@ final class StuckWriteReleaser {
    *
    * @param minimum the minimum write quorum
    */
-  void releaseStuck(int minimum) {
+  void releaseStuck(int minimum, long nowNanos) {
     hurryOvertaken();
     long streaming = followers.streamingMask();
     if (pending.largestQuorum() <= Long.bitCount(streaming)
@@ -80,7 +80,7 @@ final class StuckWriteReleaser {
         && !isOld(pending.oldest())) {
       return;
     }
-    long reachable = followers.reachableMask();
+    long reachable = followers.connectedMask(nowNanos);
     boolean crowded = responses.isFull();
     long newestVisible = pending.newestVisible(writes.lastVersion());
     ArrayDeque<Write> candidates = new ArrayDeque<>(pending.all());

@@ -64,9 +64,9 @@ public final class WritePath {
     this.retention = new Retention(writes, context.limits(), context.clock().millis(nowNanos));
     var source = new ReplicationSource(writes, confirmer, retention, context.progress());
     this.replicator = replicatorOf.apply(source);
-    this.backPressure = new BackPressure(defaultQuorum, replicator.pace(), context.limits());
-    this.proposer =
-        new Proposer(writes, confirmer, releaser, replicator, defaultQuorum, backPressure, context);
+    this.backPressure =
+        new BackPressure(defaultQuorum, context.followers(), replicator.pace(), context.limits());
+    this.proposer = new Proposer(writes, confirmer, releaser, replicator, defaultQuorum, context);
   }
 
   public Replicator replicator() {
@@ -83,7 +83,13 @@ public final class WritePath {
 
   /** Puts or deletes keys. The waiter may get the outcome before this method returns. */
   public Proposal propose(WriteRequest request, long nowNanos) {
-    return proposer.propose(request, nowNanos);
+    long before = writes.lastVersion();
+    Proposal proposal = proposer.propose(request, nowNanos);
+    if (proposal == Proposal.APPENDED) {
+      long last = writes.lastVersion();
+      backPressure.onAppended(request, last, writes.backlog().bytesBetween(before, last), nowNanos);
+    }
+    return proposal;
   }
 
   /** Whether the latest write that did not fit in the store would be refused again. */
@@ -134,7 +140,8 @@ public final class WritePath {
   /** Releases stuck writes, and drops the receipts and tombstones that are no longer needed. */
   public void tick(long nowNanos) {
     Followers followers = context.followers();
-    releaser.releaseStuck(context.minimum().enforced());
+    releaser.releaseStuck(context.minimum().enforced(), nowNanos);
+    backPressure.tick(this::isVisible, nowNanos);
     retention.forgetReceipts(context.clock().millis(nowNanos));
     if (proposer.space().isTakenBySnapshot()) {
       replicator.abandonSnapshotsThatHoldTombstones(nowNanos);

@@ -119,7 +119,7 @@ final class BackPressureTest {
   }
 
   @Test
-  void nothingWaitsForAFollowerThatLags() {
+  void nothingWaitsForAFollowerThatMakesNoProgress() {
     cluster.setDefaultQuorum(2);
     cluster.delayAppendsTo(1);
     List<RecordingWaiter> burst = burst(20, 1, LARGE);
@@ -260,18 +260,20 @@ final class BackPressureTest {
   }
 
   @Test
-  void burstWithAShortTimeoutIsRefusedWhileLongerTimeoutsPass() {
+  void burstWithAShortTimeoutStaysOffTheLinksWhileOtherWritesPass() {
     slowBothLinks();
-    List<Refusal> refusals = new ArrayList<>();
+    List<RecordingWaiter> burst = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      refusals.addAll(cluster.write(1, MILLI, value(LARGE)).refusals);
+      burst.add(cluster.write(1, MILLI, value(LARGE)));
       cluster.run(TICK);
     }
-    assertThat(refusals)
+    assertThat(burst)
+        .flatMap(write -> write.refusals)
         .extracting(Refusal::kind)
         .hasSize(19)
-        .containsOnly(Refusal.Kind.TOO_MANY_WAITING);
-    assertThat(cluster.write(1, LINK_TIMEOUT_NANOS / 2, put("other")).refusals).isEmpty();
+        .containsOnly(Refusal.Kind.QUEUE_TIMEOUT);
+    cluster.write(1, LINK_TIMEOUT_NANOS / 2, put("other"));
+    assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
   @Test

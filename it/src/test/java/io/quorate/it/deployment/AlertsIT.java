@@ -39,6 +39,7 @@ final class AlertsIT {
       MemberMissing: quorate_follower_connected{instance="a",follower="b"} 0
       NoFailureTolerated: quorate_failures_tolerated{instance="a"} 0
       FollowerLags: quorate_follower_lag_seconds{instance="a",follower="b"} 11
+      WritesWaitForFollowers: quorate_problem{instance="a",kind="followers_lag"} 1
       WritesRefused: quorate_refusals_total{request="write",reason="store_full"} +1
       WritesTimeOut: quorate_write_duration_seconds_bucket{le="0.1"} +90
       WritesTimeOut: quorate_writes_total{outcome="unknown"} +5

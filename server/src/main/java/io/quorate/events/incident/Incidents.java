@@ -30,6 +30,7 @@ public final class Incidents {
           "lease_expired",
           "too_few_followers",
           "too_few_zones",
+          "followers_lag",
           "not_following",
           "writes_stalled");
 

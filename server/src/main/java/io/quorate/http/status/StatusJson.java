@@ -173,7 +173,7 @@ public final class StatusJson {
   private static void problem(JsonGenerator json, HealthProblem problem) throws IOException {
     json.writeStringField("kind", problem.kind().label());
     json.writeStringField("detail", problem.detail());
-    json.writeStringField("remedy", problem.kind().remedy());
+    json.writeStringField("remedy", problem.remedy());
     json.writeBooleanField("warning", problem.warning());
   }
 

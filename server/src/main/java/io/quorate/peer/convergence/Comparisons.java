@@ -90,7 +90,7 @@ public final class Comparisons {
 
   /** Requests a background pass if one is due. */
   public void tick(long nowNanos) {
-    long reachable = cluster.leader().followers().reachableMask();
+    long reachable = cluster.leader().followers().connectedMask(nowNanos);
     coveredMask &= reachable;
     if (coveredMask != reachable) {
       cluster.local().hastenComparison(nowNanos);
@@ -175,7 +175,7 @@ public final class Comparisons {
                 cluster, differences, wholeStores, version, pace, timeoutNanos, heapBytes)
             .start();
     running = new Running(pace, pass);
-    coveredMask = cluster.leader().followers().reachableMask();
+    coveredMask = cluster.leader().followers().connectedMask(System.nanoTime());
     pass.whenComplete(
         (result, failure) -> {
           running = null;

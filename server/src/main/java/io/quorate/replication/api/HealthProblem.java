@@ -7,9 +7,10 @@ import java.util.Locale;
  * all report these.
  *
  * @param detail what is wrong, with names and numbers
+ * @param remedy what to do; usually that of the kind
  * @param warning whether the cluster still works in full, so that checks of its health pass
  */
-public record HealthProblem(Kind kind, String detail, boolean warning) {
+public record HealthProblem(Kind kind, String detail, String remedy, boolean warning) {
 
   /** Every kind has a row in docs/operate/repair.md, and an alert. */
   public enum Kind {
@@ -18,6 +19,10 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     TOO_FEW_FOLLOWERS(true, "start or reconnect followers, or lower write_quorum"),
     TOO_FEW_ZONES(true, "start or reconnect nodes in other zones, or lower write_zones"),
     FOLLOWER_UNAVAILABLE(true, "start or repair that node, or remove it if it is gone for good"),
+    FOLLOWERS_LAG(
+        true,
+        "reduce the load; if the leader's own network or CPU is the slow part, move the leadership"
+            + " with switchover"),
     NOT_FOLLOWING(true, "if this lasts, check the network between this node and its leader"),
     REPLICA_DIFFERS(
         false,
@@ -60,16 +65,20 @@ public record HealthProblem(Kind kind, String detail, boolean warning) {
     }
 
     public HealthProblem because(String detail) {
-      return new HealthProblem(this, detail, false);
+      return new HealthProblem(this, detail, remedy, false);
     }
 
     public HealthProblem warning(String detail) {
-      return new HealthProblem(this, detail, true);
+      return new HealthProblem(this, detail, remedy, true);
     }
+  }
+
+  public HealthProblem withRemedy(String other) {
+    return new HealthProblem(kind, detail, other, warning);
   }
 
   /** The detail and the remedy. */
   public String text() {
-    return detail + "; " + kind.remedy;
+    return detail + "; " + remedy;
   }
 }

@@ -15,7 +15,7 @@ final class LagMutants {
             "lag: a lagging follower counts towards readiness",
             Invariant.READINESS,
             "Followers.java",
-            "follower.health() == FollowerHealth.COUNTS &&",
+            "follower.health() == FollowerHealth.KEEPS_UP &&",
             "follower.entered &&"),
         Mutant.of(
             "lag: a distant follower lags",

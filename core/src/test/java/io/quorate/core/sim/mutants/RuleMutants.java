@@ -30,16 +30,16 @@ public final class RuleMutants {
             "sameProcess ? acknowledgedAtHeartbeat : acknowledged.through()",
             "acknowledged.through()"),
         Mutant.of(
-            "degraded: back pressure waits for a follower that lags",
+            "degraded: back pressure waits for a follower without progress",
             Invariant.NO_WORSE_THAN_DEAD,
-            "ReplicationPace.java",
-            "follower.health() == FollowerHealth.COUNTS",
-            "follower.entered && follower.state != FollowerState.PROBING"),
+            "BackPressure.java",
+            "isWorthWaiting(Followers.NO_TIMEOUT, nowNanos)",
+            "defaultQuorum.isMetBy(followers.connectedMask(nowNanos))"),
         Mutant.of(
-            "degraded: writes are admitted for a follower at which others are overdue",
+            "degraded: writes are admitted for a follower without progress",
             Invariant.NO_WORSE_THAN_DEAD,
             "FollowerHealth.java",
-            "|| follower.overdue",
+            "|| follower.stalled",
             ""),
         Mutant.of(
             "degraded: a leader stays on its disk if default writes need it",
@@ -324,11 +324,11 @@ public final class RuleMutants {
             "serving, caughtUp, nowNanos)",
             "serving, follower -> true, nowNanos)"),
         Mutant.of(
-            "writes with a short timeout do not count as unpaced",
+            "writes with the default quorum are not throttled",
             Invariant.FLOOD_IS_BOUNDED,
             "BackPressure.java",
-            "!hasShortTimeout(request, nowNanos) && !appliesTo(request)",
-            "!appliesTo(request)"),
+            "lane == WriteLane.LOCKS",
+            "lane != WriteLane.SMALLER_QUORUM"),
         Mutant.of(
             "a leader that has once served ends every pre-vote",
             Invariant.UNHEARD_LEADER_YIELDS,

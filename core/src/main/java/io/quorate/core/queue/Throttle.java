@@ -1,0 +1,117 @@
+package io.quorate.core.queue;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.write.WriteLane;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which writes wait for capacity on the links, and which of them goes next. */
+final class Throttle {
+
+  static final Refusal STILL_BEHIND =
+      new Refusal(
+          Refusal.Kind.QUEUE_TIMEOUT,
+          "the followers have not caught up with earlier writes in time; send the write again");
+
+  private final ThrottledWrites throttled;
+  private final LeaderAvailability availability;
+  private final long linkTimeoutNanos;
+
+  /** Until when the load counts as more than the timeouts of its writes allow. */
+  private long sheddingUntilNanos = Long.MIN_VALUE;
+
+  Throttle(ThrottledWrites throttled, LeaderAvailability availability, long linkTimeoutNanos) {
+    this.throttled = throttled;
+    this.availability = availability;
+    this.linkTimeoutNanos = linkTimeoutNanos;
+  }
+
+  /**
+   * Whether a request joins the throttled writes. It passes none of its own connection, and none of
+   * its own lane, or small writes could starve a large one. A retry writes nothing.
+   */
+  boolean mustWait(WriteRequest request, WriteLane lane, Leader leader, long nowNanos) {
+    if (throttled.isEmpty()) {
+      return isHeldBack(request, lane, /* hasTurn= */ true, leader, nowNanos);
+    }
+    if (throttled.includesConnection(request.waiter().connection())) {
+      return true;
+    }
+    if (lane != WriteLane.LOCKS && throttled.includesLane(lane)) {
+      return !leader.writes().isRetry(request);
+    }
+    return isHeldBack(request, lane, !throttled.anyAwaitsTurn(), leader, nowNanos);
+  }
+
+  /** Whether the request has a smaller quorum than the default, and would have to wait. */
+  boolean holdsSmallerQuorum(WriteRequest request, Leader leader, long nowNanos) {
+    WriteLane lane = leader.writes().backPressure().laneOf(request);
+    return lane == WriteLane.SMALLER_QUORUM
+        && isHeldBack(request, lane, !throttled.anyAwaitsTurn(), leader, nowNanos);
+  }
+
+  private static boolean isHeldBack(
+      WriteRequest request, WriteLane lane, boolean hasTurn, Leader leader, long nowNanos) {
+    return leader.writes().backPressure().holds(request, lane, hasTurn, nowNanos)
+        && !leader.writes().isRetry(request);
+  }
+
+  /**
+   * The throttled write that need not wait any longer; null if there is none. The links' capacity
+   * is kept for the lane whose turn it is, or smaller writes would take it as soon as it is free.
+   */
+  @Nullable QueuedWrite next(@Nullable Leader leader, long nowNanos) {
+    boolean hasTurn = true;
+    for (int place = 0; ; place++) {
+      QueuedWrite first = throttled.first(place);
+      if (first == null) {
+        return null;
+      }
+      if (!availability.mustWait(first.request, nowNanos)) {
+        if (leader == null || !isHeldBack(first.request, first.lane, hasTurn, leader, nowNanos)) {
+          return first;
+        }
+        hasTurn = false;
+      }
+    }
+  }
+
+  /**
+   * Whether to refuse a write whose turn has come, because it would time out before it is confirmed
+   * and a later write would not. Under lasting overload, every write reaches the front just before
+   * its deadline. If those took the links, no client would get a confirmation at all.
+   *
+   * <p>A load that only just fits its timeouts loses no write. But once a write has been shed, the
+   * next ones need a margin, because the latency varies.
+   */
+  boolean sheds(QueuedWrite write, Leader leader, long nowNanos) {
+    long latencyNanos = leader.writes().backPressure().latencyNanos(write.lane);
+    long neededNanos = nowNanos < sheddingUntilNanos ? latencyNanos * 3 / 2 : latencyNanos;
+    long leftNanos = write.request.deadlineNanos() - nowNanos;
+    // The latency may date from an earlier load, unless the write has spent its time in this one.
+    boolean tooLate = leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos);
+    boolean sheds =
+        tooLate
+            && write.lane != WriteLane.LOCKS
+            && throttled.newestDeadlineNanos(write) - nowNanos >= neededNanos
+            && !leader.writes().isRetry(write.request);
+    if (sheds) {
+      sheddingUntilNanos = nowNanos + linkTimeoutNanos;
+    }
+    return sheds;
+  }
+
+  /** Whether a write with at least the default quorum has waited for over half a link timeout. */
+  boolean isCongested(long nowNanos) {
+    for (int place = 0; ; place++) {
+      QueuedWrite first = throttled.first(place);
+      if (first == null) {
+        return false;
+      }
+      if (first.lane.takesTurns() && nowNanos - first.throttledNanos > linkTimeoutNanos / 2) {
+        return true;
+      }
+    }
+  }
+}
