@@ -1,4 +1,4 @@
-// The public declarations of release 1.4, as the compiler emitted them, without comments and private fields.
+// The public declarations of release 1.5, as the compiler emitted them, without comments and private fields.
 
 export declare class Client implements AsyncDisposable {
   constructor(urls: string | URL | readonly (string | URL)[], options?: ClientOptions);
@@ -125,7 +125,13 @@ export interface BodyReader {
   }>;
   cancel(): Promise<void>;
 }
-export interface ClientOptions {
+export type Pem = string | Uint8Array;
+export interface TlsOptions {
+  readonly ca?: Pem | readonly Pem[] | undefined;
+  readonly cert?: Pem | undefined;
+  readonly key?: Pem | undefined;
+}
+export interface ClientOptions extends TlsOptions {
   readonly timeout?: number | undefined;
   readonly token?: string | (() => string | Promise<string>) | undefined;
   readonly fetch?: Fetch | undefined;
@@ -212,7 +218,13 @@ export declare class Entry {
   readonly revision: Revision;
   readonly expiresAtMs?: number | undefined;
   readonly lease?: string | undefined;
-  constructor(key: string, value: Uint8Array, revision: Revision, expiresAtMs?: number, lease?: string);
+  constructor(
+    key: string,
+    value: Uint8Array,
+    revision: Revision,
+    expiresAtMs?: number | undefined,
+    lease?: string | undefined,
+  );
   get text(): string;
 }
 export interface WatchEvent {
