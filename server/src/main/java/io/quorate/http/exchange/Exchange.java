@@ -237,12 +237,21 @@ public sealed class Exchange permits SampledExchange {
         && target().path().startsWith(Paths.KEYS);
   }
 
+  /** As {@link #isRenewalOrDelete}, but of the deletes only those of a given revision. */
+  public boolean keepsOrFreesLock() {
+    return isRenewalOrDelete() && (method.equals(HttpMethod.PATCH) || hasIfMatch());
+  }
+
+  private boolean hasIfMatch() {
+    return headers.contains(HttpHeaderNames.IF_MATCH) || query().has(QueryParameter.IF_MATCH);
+  }
+
   private boolean isRenewingPut() {
     return method.equals(HttpMethod.PUT)
         && declaredLength >= 0
         && declaredLength <= WriteRequest.SMALL_BYTES
         && query().has(QueryParameter.TTL)
-        && (headers.contains(HttpHeaderNames.IF_MATCH) || query().has(QueryParameter.IF_MATCH));
+        && hasIfMatch();
   }
 
   public boolean isHead() {

@@ -5,10 +5,8 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionPool {
 
   private static final class Share {
-    /** Oldest first. Each belongs to a request, so MAX_REQUESTS limits them. */
-    final Set<Promise<Channel>> waiting = new LinkedHashSet<>();
+    final ConnectionWaiters waiting = new ConnectionWaiters();
 
     /** Invariant: at most {@link ConnectionPool#laneCapacity}. */
     int acquired;
@@ -62,10 +59,10 @@ final class ConnectionPool {
   }
 
   /** Completes the promise with a connection, which must be released once. */
-  void acquire(Lane lane, Promise<Channel> promise) {
+  void acquire(Lane lane, Urgency urgency, Promise<Channel> promise) {
     Share share = shareOf(lane);
     if (isExhausted(share) || !share.waiting.isEmpty()) {
-      share.waiting.add(promise);
+      share.waiting.add(promise, urgency);
     } else {
       supply(share, promise);
     }
@@ -116,9 +113,7 @@ final class ConnectionPool {
     serving = true;
     try {
       for (Share share = nextToServe(); share != null; share = nextToServe()) {
-        Promise<Channel> oldest = share.waiting.iterator().next();
-        share.waiting.remove(oldest);
-        supply(share, oldest);
+        supply(share, share.waiting.take(System.nanoTime()));
       }
     } finally {
       serving = false;

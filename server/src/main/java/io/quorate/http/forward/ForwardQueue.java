@@ -187,7 +187,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       unsent.remove().decline(exchange -> exchange.refuse(full), url, reason);
       end();
     } else if (url != null) {
-      connect(url);
+      connect(url, first.urgency());
     } else if (found.isPresent() && waitsForUrl++ < MAX_WAITS_FOR_URL) {
       retryLater("has not sent its URL yet");
     } else if (found.isPresent()) {
@@ -242,7 +242,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     }
   }
 
-  private void connect(String url) {
+  private void connect(String url, Urgency urgency) {
     leaderUrl = url;
     pollsSinceReplaced = 0;
     state = State.CONNECTING;
@@ -252,6 +252,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
             loop,
             url,
             lane,
+            urgency,
             (acquired, failure) -> {
               if (state != State.CONNECTING || attempt != thisAttempt) {
                 if (acquired != null) {

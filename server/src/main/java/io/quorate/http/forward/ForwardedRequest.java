@@ -164,6 +164,10 @@ final class ForwardedRequest {
     return deadlineNanos - System.nanoTime();
   }
 
+  Urgency urgency() {
+    return Urgency.of(exchange.keepsOrFreesLock(), startNanos, deadlineNanos);
+  }
+
   void markWaited() {
     waited = true;
   }

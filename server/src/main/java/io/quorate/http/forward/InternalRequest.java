@@ -56,6 +56,7 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
         loop,
         url,
         Lane.CONTROL,
+        Urgency.IN_TURN,
         (connection, failure) -> {
           if (connection == null) {
             onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));

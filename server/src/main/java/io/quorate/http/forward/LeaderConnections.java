@@ -83,8 +83,9 @@ public final class LeaderConnections {
       EventLoop loop,
       String url,
       Lane lane,
+      Urgency urgency,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
-    return acquire(keyOf(loop, url, lane), lane, callback);
+    return acquire(keyOf(loop, url, lane), lane, urgency, callback);
   }
 
   /** Whether {@link #acquire} would wait for a connection that is in use. Call on the loop. */
@@ -103,6 +104,7 @@ public final class LeaderConnections {
   private Runnable acquire(
       PoolKey key,
       Lane lane,
+      Urgency urgency,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Promise<Channel> acquired = key.loop().newPromise();
     acquired.addListener(
@@ -112,15 +114,16 @@ public final class LeaderConnections {
                 callback.accept(handlerOf(opened.getNow()), null);
               } else if (connector(key).permitsPlaintextAfter(opened.cause())) {
                 plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
-                acquire(new PoolKey(key.loop(), key.url(), key.kind(), false), lane, callback);
+                acquire(
+                    new PoolKey(key.loop(), key.url(), key.kind(), false), lane, urgency, callback);
               } else {
                 callback.accept(null, opened.cause());
               }
             });
     if (key.loop().inEventLoop()) {
-      pool(key).acquire(lane, acquired);
+      pool(key).acquire(lane, urgency, acquired);
     } else {
-      key.loop().execute(() -> pool(key).acquire(lane, acquired));
+      key.loop().execute(() -> pool(key).acquire(lane, urgency, acquired));
     }
     return () -> pool(key).withdraw(lane, acquired);
   }

@@ -70,6 +70,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
         exchange.loop(),
         url,
         Lane.REPORT,
+        Urgency.IN_TURN,
         (acquired, failure) -> {
           if (acquired == null) {
             onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));

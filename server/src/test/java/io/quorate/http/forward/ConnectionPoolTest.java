@@ -8,6 +8,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,25 @@ final class ConnectionPoolTest {
     assertThat(withdrawn.isDone()).isFalse();
     assertThat(next.isSuccess()).isTrue();
     assertThat(last.isDone()).isFalse();
+  }
+
+  @Test
+  void renewalGoesFirstAndARequestNearItsDeadlineLast() {
+    var pool = new ConnectionPool(1, 1, this::connect, any -> true);
+    Lane lane = Lane.DEFAULT_QUORUM;
+    long now = System.nanoTime();
+    long hour = TimeUnit.HOURS.toNanos(1);
+    Channel channel = acquire(pool, lane).getNow();
+    Promise<Channel> late = acquire(pool, lane, Urgency.of(false, now - hour, now + 1));
+    Promise<Channel> old = acquire(pool, lane, Urgency.of(false, now - 9 * hour, now + hour));
+    Promise<Channel> recent = acquire(pool, lane, Urgency.of(false, now, now + hour));
+    Promise<Channel> renewal = acquire(pool, lane, Urgency.of(true, now, now + hour));
+
+    for (Promise<Channel> next : List.of(renewal, old, recent, late)) {
+      assertThat(next.isDone()).isFalse();
+      pool.release(channel);
+      assertThat(next.isSuccess()).isTrue();
+    }
   }
 
   @Test
@@ -82,8 +102,12 @@ final class ConnectionPoolTest {
   }
 
   private static Promise<Channel> acquire(ConnectionPool pool, Lane lane) {
+    return acquire(pool, lane, Urgency.IN_TURN);
+  }
+
+  private static Promise<Channel> acquire(ConnectionPool pool, Lane lane, Urgency urgency) {
     Promise<Channel> promise = ImmediateEventExecutor.INSTANCE.newPromise();
-    pool.acquire(lane, promise);
+    pool.acquire(lane, urgency, promise);
     return promise;
   }
 }
