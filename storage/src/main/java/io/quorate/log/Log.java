@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,8 @@ public final class Log implements Disk {
   private volatile @Nullable String deletedFile;
 
   private volatile long damagedDirectories;
+
+  private final AtomicLong snapshotBytesWritten = new AtomicLong();
 
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
@@ -287,6 +290,15 @@ public final class Log implements Disk {
   @Override
   public long position() {
     return queue.position();
+  }
+
+  void onSnapshotWritten(int bytes) {
+    snapshotBytesWritten.addAndGet(bytes);
+  }
+
+  @Override
+  public long snapshotBytesWritten() {
+    return snapshotBytesWritten.get();
   }
 
   /** The {@link #capacityBytes}, or 0 while the queue is full. One write may cross its limit. */

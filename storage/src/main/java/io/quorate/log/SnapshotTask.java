@@ -177,6 +177,7 @@ public final class SnapshotTask {
     int length = bytes.remaining();
     out.write(bytes, offset);
     offset += length;
+    log.onSnapshotWritten(length);
     log.space().onSnapshotGrown(offset);
     reserveRemainingSpace();
     if (offset - fsyncedOffset >= FSYNC_BYTES) {

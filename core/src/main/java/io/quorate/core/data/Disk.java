@@ -17,6 +17,16 @@ public interface Disk extends Journal {
    */
   long persisted();
 
+  /** The size of the records that are not persisted. Positions count bytes, unless overridden. */
+  default long unpersistedBytes() {
+    return position() - persisted();
+  }
+
+  /** How many bytes of snapshots this process has written. Only grows. */
+  default long snapshotBytesWritten() {
+    return 0;
+  }
+
   /** How many more bytes of mutations are guaranteed to fit. */
   long freeBytes();
 

@@ -6,7 +6,11 @@ import io.quorate.core.message.DiskSpeed;
 /**
  * Judges the speed of this node's disk by its <em>waits</em>: the periods in which records are
  * unpersisted and the log makes no progress. A wait is usually one fsync. Waits are measured in
- * ticks, so they cost a write nothing. Not thread-safe.
+ * ticks, so they cost a write nothing.
+ *
+ * <p>Load alone makes waits long, and not equally on all nodes: a leader persists a burst at once,
+ * while its followers get it in pieces. So only the time that the written bytes do not explain
+ * counts towards {@link #staysSlow}. Not thread-safe.
  */
 public final class DiskMonitor {
 
@@ -18,6 +22,18 @@ public final class DiskMonitor {
 
   /** A series lasts once it has two slow waits in a row, or this many in all. */
   private static final int LASTING_WAITS = 3;
+
+  /**
+   * The log persists at most about this much at a time. A disk that does so within a link timeout
+   * is only busy.
+   */
+  private static final long STEP_BYTES = 8 << 20;
+
+  /**
+   * A snapshot explains at most this many link timeouts of a pause. Beyond that, default writes
+   * time out and locks are lost, unless another node leads.
+   */
+  private static final int SNAPSHOT_TIMEOUTS = 2;
 
   private final NodeState state;
   private final PersistenceWaits persistence;
@@ -33,6 +49,13 @@ public final class DiskMonitor {
   private boolean waiting;
 
   private long currentWaitNanos;
+
+  /** How much of the current wait its size explains. */
+  private long explainedNanos;
+
+  /** Whether the last wait was slow for its size. */
+  private boolean lastWaitWasSlow;
+
   private long lastWaitNanos;
   private long lastWaitEndedNanos;
 
@@ -82,13 +105,17 @@ public final class DiskMonitor {
       // Records wait for space, which is a problem of its own.
       currentWaitNanos = 0;
       lastWaitNanos = 0;
+      lastWaitWasSlow = false;
       repeatedWaitNanos = 0;
     } else if (persistence.persisted() > persisted) {
       endWait(nowNanos);
     } else if (waiting) {
       currentWaitNanos += elapsedNanos;
     }
-    if (currentWaitNanos <= slowNanos
+    if (currentWaitNanos == 0) {
+      explainedNanos = nanosToWrite(state.disk().unpersistedBytes(), 1);
+    }
+    if (!isCurrentWaitSlow()
         && nowNanos - lastSlowWaitEndedNanos > SERIES_GAP_TIMEOUTS * linkTimeoutNanos) {
       seriesWaits = 0;
       seriesNanos = 0;
@@ -97,11 +124,21 @@ public final class DiskMonitor {
     waiting = isWaiting();
   }
 
+  /** How long a busy disk may take for these bytes, but at most this many link timeouts. */
+  private long nanosToWrite(long bytes, int maxTimeouts) {
+    return (long) (Math.min((double) bytes / STEP_BYTES, maxTimeouts) * linkTimeoutNanos);
+  }
+
+  private boolean isCurrentWaitSlow() {
+    return currentWaitNanos - explainedNanos > slowNanos;
+  }
+
   private void endWait(long nowNanos) {
     if (nowNanos > recoveryNanos) {
       repeatedWaitNanos = 0;
     }
-    if (currentWaitNanos > slowNanos) {
+    lastWaitWasSlow = isCurrentWaitSlow();
+    if (lastWaitWasSlow) {
       if (seriesWaits > 0) {
         recordRepetition(nowNanos);
       }
@@ -168,13 +205,19 @@ public final class DiskMonitor {
     return nanos > slowNanos / 2 ? DiskSpeed.REDUCED : DiskSpeed.NORMAL;
   }
 
-  /** Whether the disk is slow, and a pause or several waits have lost a link timeout. */
+  /**
+   * Whether the disk is slow and not just busy, and a pause or several waits have lost a link
+   * timeout.
+   */
   public boolean staysSlow() {
     if (isLogPaused()) {
-      return true;
+      long snapshotNanos = nanosToWrite(pause.snapshotBytes(state.disk()), SNAPSHOT_TIMEOUTS);
+      if (pause.nanos() - snapshotNanos > linkTimeoutNanos) {
+        return true;
+      }
     }
-    boolean slowNow = currentWaitNanos > slowNanos;
-    boolean inARow = slowNow && lastWaitNanos > slowNanos;
+    boolean slowNow = isCurrentWaitSlow();
+    boolean inARow = slowNow && lastWaitWasSlow;
     int waits = seriesWaits + (slowNow ? 1 : 0);
     return speed().isSlow()
         && (inARow || waits >= LASTING_WAITS)

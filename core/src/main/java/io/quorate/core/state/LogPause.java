@@ -15,6 +15,9 @@ final class LogPause {
   private long lastVersion;
   private long nanos;
 
+  /** The disk's count of snapshot bytes when the pause began. */
+  private long snapshotBytesBefore;
+
   /**
    * @param writeWaits whether a write waits for capacity in the log
    * @param idleNanos for how long the log has had nothing to persist since the previous call
@@ -34,7 +37,13 @@ final class LogPause {
     } else {
       freeBytes = writeWaits ? free : NOT_PAUSED;
       nanos = 0;
+      snapshotBytesBefore = disk.snapshotBytesWritten();
     }
+  }
+
+  /** How much of a snapshot the disk has written during the pause. */
+  long snapshotBytes(Disk disk) {
+    return disk.snapshotBytesWritten() - snapshotBytesBefore;
   }
 
   long nanos() {

@@ -30,8 +30,13 @@ final class DiskMonitorTest {
   }
 
   private void fsync(long millis) {
-    disk.position++;
+    fsync(1, millis);
+  }
+
+  private void fsync(long bytes, long millis) {
+    disk.position += bytes;
     run(millis);
+    disk.persisted = disk.position;
     persistence.onPersisted(disk.position);
     run(TICK_MILLIS);
   }
@@ -127,8 +132,40 @@ final class DiskMonitorTest {
     assertThat(monitor.staysSlow()).isFalse();
   }
 
+  @Test
+  void saturatedDiskDoesNotStaySlow() {
+    for (int round = 0; round < 10; round++) {
+      fsync(8 << 20, 1_900);
+      assertThat(monitor.speed()).isEqualTo(DiskSpeed.SLOW);
+      assertThat(monitor.staysSlow()).isFalse();
+    }
+    fsync(0);
+    assertThat(monitor.speed()).isEqualTo(DiskSpeed.NORMAL);
+  }
+
+  @Test
+  void noBacklogExcusesADiskOnWhichDefaultWritesTimeOut() {
+    for (int round = 0; round < 3; round++) {
+      fsync(1 << 30, 2_600);
+    }
+    assertThat(monitor.staysSlow()).isTrue();
+  }
+
+  @Test
+  void fastSnapshotExcusesAPauseUntilWritesTimeOut() {
+    disk.freeBytes = 0;
+    writeWaits = true;
+    for (int second = 1; second <= 7; second++) {
+      run(980);
+      disk.snapshotBytes += 50 << 20;
+      assertThat(monitor.staysSlow()).isEqualTo(second == 7);
+    }
+  }
+
   private static final class ScriptedDisk extends Disk.None {
     long position;
+    long persisted;
+    long snapshotBytes;
     boolean full;
     long freeBytes = Long.MAX_VALUE;
 
@@ -140,6 +177,16 @@ final class DiskMonitorTest {
     @Override
     public long position() {
       return position;
+    }
+
+    @Override
+    public long persisted() {
+      return persisted;
+    }
+
+    @Override
+    public long snapshotBytesWritten() {
+      return snapshotBytes;
     }
 
     @Override
