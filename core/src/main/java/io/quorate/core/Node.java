@@ -7,11 +7,10 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
-import io.quorate.core.membership.DiskHandover;
-import io.quorate.core.membership.DivergenceHandover;
+import io.quorate.core.membership.DivergenceFence;
+import io.quorate.core.membership.Handover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
-import io.quorate.core.membership.PreferredZone;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Outbox;
@@ -65,9 +64,8 @@ public final class Node {
   private final Switchover switchover;
   private final MembershipChange change;
   private final QuorumChanger quorums;
-  private final PreferredZone preferredZone;
-  private final DiskHandover diskHandover;
-  private final DivergenceHandover divergenceHandover;
+  private final Handover handover;
+  private final DivergenceFence fence;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -119,11 +117,10 @@ public final class Node {
     MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     this.quorums = new QuorumChanger(roles, state, settings.durable());
-    this.preferredZone = new PreferredZone(roles, state, switchover, listener, settings.limits());
-    this.diskHandover =
-        new DiskHandover(roles, state, diskMonitor, switchover, listener, settings.limits());
-    this.divergenceHandover =
-        new DivergenceHandover(roles, state, switchover, listener, settings.limits());
+    long linkTimeoutNanos = settings.limits().linkTimeoutNanos();
+    this.handover =
+        new Handover(roles, state, diskMonitor, slot, switchover, listener, linkTimeoutNanos);
+    this.fence = new DivergenceFence(roles, state, slot, linkTimeoutNanos);
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(
@@ -136,7 +133,8 @@ public final class Node {
             progressReplies,
             pulls,
             settings.limits());
-    this.steps = new Steps(failStop, peerRequests, roles, guard, change, quorums, queue, notifier);
+    this.steps =
+        new Steps(failStop, peerRequests, roles, guard, change, quorums, fence, queue, notifier);
     this.clients = new ClientRequests(steps, queue, notifier);
     this.peers =
         new PeerMessages(
@@ -151,7 +149,7 @@ public final class Node {
             guard,
             peerRequests);
     this.operator =
-        new OperatorRequests(steps, settings, state, roles, switchover, change, quorums);
+        new OperatorRequests(steps, settings, state, roles, switchover, handover, change, quorums);
   }
 
   public ClientRequests clients() {
@@ -192,9 +190,8 @@ public final class Node {
             }
             switchover.tick(nowNanos);
             change.tick(nowNanos);
-            diskHandover.tick(slot.isTaken(), nowNanos);
-            divergenceHandover.tick(slot.isTaken(), nowNanos);
-            preferredZone.tick(isChanging(), nowNanos);
+            handover.tick(isChanging(), nowNanos);
+            fence.advance(nowNanos);
             queue.tick(nowNanos);
             steps.advance(nowNanos);
           }
@@ -249,6 +246,16 @@ public final class Node {
       failStop.fail(bug);
       throw bug;
     }
+  }
+
+  /** A comparison has found that this node's data differs from a majority's, or no longer does. */
+  public void setDiverged(boolean differs, long nowNanos) {
+    steps.run(nowNanos, () -> state.setDiverged(differs));
+  }
+
+  /** Whether this leader must refuse confirmed reads; see {@link DivergenceFence}. */
+  public boolean isFenced() {
+    return fence.isClosed();
   }
 
   /**

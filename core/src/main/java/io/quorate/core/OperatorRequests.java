@@ -4,6 +4,7 @@ import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.election.JoinRules;
 import io.quorate.core.membership.ClusterChangeOutcome;
+import io.quorate.core.membership.Handover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
@@ -26,6 +27,7 @@ public final class OperatorRequests {
   private final NodeState state;
   private final RoleManager roles;
   private final Switchover switchover;
+  private final Handover handover;
   private final MembershipChange change;
   private final QuorumChanger quorums;
   private final FailStop failStop;
@@ -36,6 +38,7 @@ public final class OperatorRequests {
       NodeState state,
       RoleManager roles,
       Switchover switchover,
+      Handover handover,
       MembershipChange change,
       QuorumChanger quorums) {
     this.steps = steps;
@@ -43,6 +46,7 @@ public final class OperatorRequests {
     this.state = state;
     this.roles = roles;
     this.switchover = switchover;
+    this.handover = handover;
     this.change = change;
     this.quorums = quorums;
     this.failStop = steps.failStop();
@@ -69,6 +73,11 @@ public final class OperatorRequests {
   public void switchOver(
       int to, long deadlineNanos, Consumer<ClusterChangeOutcome> callback, long nowNanos) {
     steps.run(nowNanos, () -> switchover.begin(to, deadlineNanos, callback, nowNanos));
+  }
+
+  /** As {@link Handover#beforeStop}. */
+  public void handOverBeforeStop(Runnable done, long nowNanos) {
+    steps.run(nowNanos, () -> handover.beforeStop(done, nowNanos));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.quorate.core;
 
+import io.quorate.core.membership.DivergenceFence;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.queue.WriteQueue;
@@ -13,6 +14,7 @@ record Steps(
     ClusterIdGuard guard,
     MembershipChange change,
     QuorumChanger quorums,
+    DivergenceFence fence,
     WriteQueue queue,
     CommitNotifier notifier) {
 
@@ -35,6 +37,7 @@ record Steps(
     guard.advance();
     change.advance(nowNanos);
     quorums.advance(nowNanos);
+    fence.advance(nowNanos);
     queue.advance(nowNanos);
     notifier.notifyWaiters();
   }

@@ -535,15 +535,15 @@ final class RareMutantsTest {
           Mutant.of(
               "a leader hands over although too few followers have space",
               "full-disk-of-the-leader.txt",
-              "DiskHandover.java",
-              "&& followers.streaming() > followersNeeded(leader)",
+              "Handover.java",
+              "&& targets.count(follower -> true, nowNanos) > followersNeeded(leader)",
               ""),
           Mutant.of(
               "a leader hands over although too few followers are faster",
               "all-disks-are-slow.txt",
-              "DiskHandover.java",
-              "return helps ? targets.best(",
-              "return true ? targets.best("),
+              "Handover.java",
+              "if (!wouldHelp(reason, leader, nowNanos)) {",
+              "if (false) {"),
           Mutant.of(
               "a follower with a slow disk does not reply to heartbeats",
               "all-disks-are-slow.txt",
@@ -635,9 +635,45 @@ final class RareMutantsTest {
           Mutant.of(
               "a leader with a full disk hands over to a full follower",
               "nearly-full-disks.txt",
-              "DiskHandover.java",
-              "&& !followers.isDiskFull(target)",
+              "Handover.java",
+              "hasSpace.and(suitable)",
+              "suitable"),
+          Mutant.of(
+              "a leader that differs decides conditions before it hands over",
+              "DivergedNodeTest#divergedLeaderDecidesNoWriteWhileASoundNodeCanLead",
+              "ClusterChangeSlot.java",
+              "isOccupied() || fenced",
+              "isOccupied()"),
+          Mutant.of(
+              "a leader that differs waits for a successor without limit",
+              "DivergedNodeTest#divergedLeaderServesOnceNoSoundNodeHasTakenOverInTime",
+              "DivergenceFence.java",
+              "inTime || slot.isOccupied()",
+              "true"),
+          Mutant.of(
+              "a leader that differs stays for its faster disk",
+              "DivergedNodeTest#slowDiskIsBetterThanWrongData",
+              "Switchover.java",
+              "&& !state.isDiverged()",
               ""),
+          Mutant.of(
+              "failed hand-overs are repeated at the same pace",
+              "DivergedNodeTest#eachFailedAttemptDoublesThePause",
+              "HandoverPause.java",
+              "attempts++;",
+              ""),
+          Mutant.of(
+              "a switchover waits for a close target although all followers lag",
+              "membership.SwitchoverTest#writesAreHeldForTheWholeCatchUpIfAllFollowersLag",
+              "Switchover.java",
+              "allLagged |= allLag",
+              "allLagged = allLag"),
+          Mutant.of(
+              "a saturated disk counts as slow",
+              "state.DiskMonitorTest#saturatedDiskDoesNotStaySlow",
+              "DiskMonitor.java",
+              "currentWaitNanos - explainedNanos",
+              "currentWaitNanos"),
           Mutant.of(
               "grace ignores a full disk",
               "story.ExpiryOnAFullDiskTest#outageBeginsAtOnce",

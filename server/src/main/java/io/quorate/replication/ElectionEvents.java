@@ -3,6 +3,7 @@ package io.quorate.replication;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Plural;
 import io.quorate.core.election.Election;
+import io.quorate.core.role.HandoverReason;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.Tally;
 import io.quorate.events.Detail;
@@ -155,25 +156,18 @@ final class ElectionEvents {
             .with(Detail.EPOCH, ending.epoch()));
   }
 
-  void onMoveToZone(String zone) {
-    onSwitchover("leader_zone", "the preferred zone is " + zone);
-  }
-
-  void onMoveFromFullDisk() {
-    onSwitchover("disk_full", "its disk is full");
-  }
-
-  void onMoveFromDivergedData() {
-    onSwitchover("replica_differs", "its data differs from the majority's");
-  }
-
-  void onMoveFromSlowDisk() {
-    onSwitchover("disk_slow", "its disk is slow");
-  }
-
-  private void onSwitchover(String cause, String reason) {
+  void onHandover(HandoverReason reason, String preferredZone) {
     log.add(
-        Event.of(EventKind.SWITCHOVER, "began a switchover, because " + reason)
-            .with(Detail.CAUSE, cause));
+        switch (reason) {
+          case DIVERGED -> switchover("replica_differs", "its data differs from the majority's");
+          case DISK_FULL -> switchover("disk_full", "its disk is full");
+          case DISK_SLOW -> switchover("disk_slow", "its disk is slow");
+          case ZONE -> switchover("leader_zone", "the preferred zone is " + preferredZone);
+        });
+  }
+
+  private static Event switchover(String cause, String reason) {
+    return Event.of(EventKind.SWITCHOVER, "began a switchover, because " + reason)
+        .with(Detail.CAUSE, cause);
   }
 }

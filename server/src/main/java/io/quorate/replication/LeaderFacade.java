@@ -76,6 +76,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private volatile ServingState servingState = ServingState.Basic.STARTING;
 
+  /** Written before {@link #servingState}, so that no read passes as a leader begins to serve. */
+  private volatile boolean fenced;
+
   private volatile int fixedMinimum;
   private volatile boolean automaticQuorum;
 
@@ -136,6 +139,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     possibleZones = leader.zones().possible();
     readLease.setClock(driver.core().clockOriginNanos());
     readLease.set(leader.contact().readLease());
+    fenced = driver.core().isFenced();
     servingState = leader.servingState();
   }
 
@@ -288,6 +292,12 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public ServingState confirmedReadState() {
+    ServingState state = readLeaseState();
+    return state.isServing() && fenced ? ServingState.Basic.DIVERGED : state;
+  }
+
+  /** As {@link #servingState}, but the read lease must hold, too. */
+  ServingState readLeaseState() {
     ServingState state = servingState;
     return !state.isServing() || readLease.holds() ? state : ServingState.Basic.READ_LEASE_EXPIRED;
   }
@@ -314,7 +324,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (diskProblem != null) {
       return List.of(Kind.FILES_DELETED.because(diskProblem));
     }
-    ServingState state = confirmedReadState();
+    ServingState state = readLeaseState();
     boolean leaseExpired = state == ServingState.Basic.READ_LEASE_EXPIRED;
     if (!state.isServing() && !leaseExpired) {
       return List.of(Kind.NO_LEADER.because(state.describe()));
@@ -382,7 +392,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    * renewal, so that such a pause does not look like an outage.
    */
   private <T> CompletionStage<T> report(Supplier<T> read) {
-    if (confirmedReadState() != ServingState.Basic.READ_LEASE_EXPIRED) {
+    if (readLeaseState() != ServingState.Basic.READ_LEASE_EXPIRED) {
       return driver.onLoop(read);
     }
     return driver

@@ -96,7 +96,7 @@ final class LeaderReports {
         driver.persistence().status(),
         driver.electionStatus(
             readLeaseLeftNanos(nowNanos),
-            role.confirmedReadState().isServing(),
+            role.readLeaseState().isServing(),
             tolerance.spareForElection(),
             tolerance),
         driver.health().of(role, nowNanos));

@@ -17,6 +17,7 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.Probe;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.HandoverReason;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -153,7 +154,7 @@ public final class NodeDriver {
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
     this.memory = new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
     this.digests = new Digests(loop, core);
-    this.localReplica = new LocalReplica(loop, core);
+    this.localReplica = new LocalReplica(loop, core, this::refreshRole);
     this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
@@ -276,27 +277,9 @@ public final class NodeDriver {
     }
 
     @Override
-    public void onMoveToZone(String zone) {
-      RoleLog.logMoveToZone(zone);
-      recorder.elections().onMoveToZone(zone);
-    }
-
-    @Override
-    public void onMoveFromFullDisk() {
-      RoleLog.logMoveFromFullDisk();
-      recorder.elections().onMoveFromFullDisk();
-    }
-
-    @Override
-    public void onMoveFromSlowDisk() {
-      RoleLog.logMoveFromSlowDisk();
-      recorder.elections().onMoveFromSlowDisk();
-    }
-
-    @Override
-    public void onMoveFromDivergedData() {
-      RoleLog.logMoveFromDivergedData();
-      recorder.elections().onMoveFromDivergedData();
+    public void onHandover(HandoverReason reason, String preferredZone) {
+      RoleLog.logHandover(reason, preferredZone);
+      recorder.elections().onHandover(reason, preferredZone);
     }
 
     @Override
@@ -446,20 +429,7 @@ public final class NodeDriver {
   public CompletionStage<Void> transferLeadership() {
     CompletableFuture<Void> result = new CompletableFuture<>();
     loop.execute(
-        () -> {
-          long now = System.nanoTime();
-          int transferTarget =
-              core.role() instanceof LeaderRole leading && core.view().automaticFailover()
-                  ? leading.leader().targets().best(now)
-                  : JointConfig.NO_NODE;
-          if (transferTarget == JointConfig.NO_NODE) {
-            result.complete(null);
-          } else {
-            long deadline = now + nodeSettings.limits().linkTimeoutNanos();
-            core.operator()
-                .switchOver(transferTarget, deadline, outcome -> result.complete(null), now);
-          }
-        });
+        () -> core.operator().handOverBeforeStop(() -> result.complete(null), System.nanoTime()));
     return result;
   }
 

@@ -4,6 +4,7 @@ import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.HandoverReason;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FaultTolerance;
@@ -129,19 +130,15 @@ final class RoleLog {
     last = state;
   }
 
-  static void logMoveToZone(String zone) {
-    LOG.info("switching over to a node in the preferred zone {}", zone);
-  }
-
-  static void logMoveFromFullDisk() {
-    LOG.warn("switching over to a follower, because this node's disk is full");
-  }
-
-  static void logMoveFromDivergedData() {
-    LOG.warn("switching over to a follower, because this node's data differs from the majority's");
-  }
-
-  static void logMoveFromSlowDisk() {
-    LOG.warn("switching over to a follower, because this node's disk is slow");
+  static void logHandover(HandoverReason reason, String preferredZone) {
+    String text =
+        switch (reason) {
+          case DIVERGED -> "a follower, because this node's data differs from the majority's";
+          case DISK_FULL -> "a follower, because this node's disk is full";
+          case DISK_SLOW -> "a follower, because this node's disk is slow";
+          case ZONE -> "a node in the preferred zone " + preferredZone;
+        };
+    LOG.atLevel(reason == HandoverReason.ZONE ? Level.INFO : Level.WARN)
+        .log("switching over to {}", text);
   }
 }

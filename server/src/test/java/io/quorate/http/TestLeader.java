@@ -107,6 +107,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** Controls the result of {@link #confirmedReadState}; the hook below runs first. */
   public boolean readLeaseExpired;
 
+  public boolean fenced;
+
   public Runnable beforeReadLeaseIsRead = () -> {};
 
   /** Runs at the start of {@link #servingState}. */
@@ -475,6 +477,9 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   @Override
   public ServingState confirmedReadState() {
     beforeReadLeaseIsRead.run();
+    if (fenced) {
+      return ServingState.Basic.DIVERGED;
+    }
     return readLeaseExpired ? ServingState.Basic.READ_LEASE_EXPIRED : servingState();
   }
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
+import io.quorate.core.state.ServingState;
 import io.quorate.peer.convergence.ComparisonFormat;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.format.ReplicationFormat;
@@ -18,6 +19,7 @@ import io.quorate.replication.api.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +83,37 @@ final class DivergenceTest {
                     .singleElement()
                     .asString()
                     .startsWith("first differs from the majority"));
+  }
+
+  @Test
+  void leaderRefusesConfirmedReadsAsSoonAsItKnowsThatItDiffers() {
+    second.ignore(ReplicationFormat.INVITE::equals);
+    third.ignore(ReplicationFormat.INVITE::equals);
+    alter(first, NodeServices.Alteration.BYTE);
+
+    assertThat(compare().converged()).isFalse();
+
+    assertThat(first.leader().confirmedReadState()).isEqualTo(ServingState.Basic.DIVERGED);
+    assertThat(first.leader().servingState()).isEqualTo(ServingState.Basic.SERVING);
+    assertThat(first.published().notReadyReason().orElseThrow()).contains("first" + DIFFERS);
+  }
+
+  @Test
+  void electedNodeThatDiffersRefusesConfirmedReadsFromTheStart() {
+    first.ignore(ReplicationFormat.INVITE::equals);
+    third.ignore(ReplicationFormat.INVITE::equals);
+    alter(second, NodeServices.Alteration.BYTE);
+    assertThat(compare().converged()).isFalse();
+
+    // The callback runs within the step in which the node begins to serve.
+    CompletionStage<ServingState> atFirst =
+        second
+            .published()
+            .node()
+            .promote(true, TIMEOUT_NANOS)
+            .thenApply(promoted -> second.leader().confirmedReadState());
+
+    assertThat(join(atFirst)).isEqualTo(ServingState.Basic.DIVERGED);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.core.compare;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
@@ -59,8 +60,11 @@ public final class Comparison {
   /** Null while the leader reads. */
   private @Nullable Step step;
 
-  /** The number of requests in flight. Invariant: 0 while the leader reads. */
-  private int awaited;
+  /**
+   * The followers with a request in flight: bit f is follower f. Invariant: 0 while the leader
+   * reads.
+   */
+  private long awaitedMask;
 
   /**
    * @param voterMask bit f is set if follower f is a voter
@@ -74,6 +78,9 @@ public final class Comparison {
       long startVersion,
       int rangeBytes,
       Port port) {
+    // A follower could never reach a later version, and would be skipped for ever.
+    Invariants.check(
+        startVersion <= state.history().backlog().last(), "a pass starts at an assigned version");
     this.state = state;
     this.startVersion = startVersion;
     this.startKeys = state.store().keys();
@@ -95,6 +102,8 @@ public final class Comparison {
   }
 
   private void read(Key from, Key below) {
+    Invariants.check(awaitedMask == 0, "no request is in flight while the leader reads");
+    Invariants.check(from.compareTo(below) < 0, "a pass advances with every range");
     step = null;
     replies.clear();
     // A pass would never end if clients added keys ahead of it faster than it reads them.
@@ -104,6 +113,7 @@ public final class Comparison {
   }
 
   public void onRead(Range range, RangeContents own) {
+    Invariants.check(step == null, "the leader reads each range once");
     int buckets =
         (int) Math.min(RangeRequest.MAX_BUCKETS, 1 + own.digest().keys() / KEYS_PER_BUCKET);
     Range covered =
@@ -119,7 +129,7 @@ public final class Comparison {
         new RangeRequest(state.epochState().leadership(), version, current.range(), current.sums());
     for (int node = 1; node < findings.nodes().size(); node++) {
       if (findings.nodes().get(node).skipped == null) {
-        awaited++;
+        awaitedMask |= 1L << (node - 1);
         port.request(node - 1, request);
       }
     }
@@ -136,8 +146,7 @@ public final class Comparison {
     node.process = reply.process();
     node.appliedVersion = reply.appliedVersion();
     replies.put(follower + 1, reply);
-    awaited--;
-    judgeIfComplete();
+    endRequest(follower);
   }
 
   private @Nullable String rejection(NodeFindings node, RangeReply reply) {
@@ -156,12 +165,19 @@ public final class Comparison {
   /** Continues without a follower whose request has failed. */
   public void skip(int follower, String reason) {
     findings.nodes().get(follower + 1).skipped = reason;
-    awaited--;
+    endRequest(follower);
+  }
+
+  /** A second end would have the range judged without another follower's copy. */
+  private void endRequest(int follower) {
+    long bit = 1L << follower;
+    Invariants.check((awaitedMask & bit) != 0, "each request for a range ends once");
+    awaitedMask &= ~bit;
     judgeIfComplete();
   }
 
   private void judgeIfComplete() {
-    if (awaited > 0) {
+    if (awaitedMask != 0) {
       return;
     }
     Step current = Objects.requireNonNull(step);

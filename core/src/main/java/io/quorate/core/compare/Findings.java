@@ -1,5 +1,6 @@
 package io.quorate.core.compare;
 
+import io.quorate.core.data.Invariants;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Findings {
   /** Whether a key differs on which no majority agrees. */
   private boolean undecided;
 
+  /** Whether the last range was compared. Invariant: no range is added after that. */
   private boolean complete;
 
   Findings(int followers, long voterMask) {
@@ -67,8 +69,11 @@ public final class Findings {
   }
 
   void addRange(Digest ofLeader, Map<Integer, RangeReply> replies, List<Difference> found) {
+    Invariants.check(!complete, "complete findings are final");
     Set<Integer> unequal = new HashSet<>();
     for (Difference difference : found) {
+      Invariants.check(
+          !nodesUnlike(LEADER, difference).isEmpty(), "a difference has unequal copies");
       if (differences.size() < MAX_DIFFERENCES) {
         differences.add(difference);
       }

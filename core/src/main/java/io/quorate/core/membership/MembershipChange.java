@@ -1,5 +1,6 @@
 package io.quorate.core.membership;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
@@ -67,6 +68,7 @@ public final class MembershipChange {
   private final LeaderLimits limits;
   private final MembershipRules rules;
 
+  /** Invariant: the slot has a membership change exactly while draining or electing. */
   private Stage stage = Stage.IDLE;
 
   /** Invariant: null if and only if the stage is {@link Stage#IDLE}. */
@@ -157,6 +159,7 @@ public final class MembershipChange {
   }
 
   private void beginStep(Step next, long nowNanos) {
+    Invariants.check(stage == Stage.IDLE, "one step of a membership change runs at a time");
     stage = Stage.CHECKING;
     step = next;
     sinceNanos = nowNanos;
@@ -201,6 +204,7 @@ public final class MembershipChange {
   }
 
   private void endStep(long nowNanos) {
+    Invariants.check(stage != Stage.IDLE, "only a step that has begun ends");
     if (stage != Stage.CHECKING) {
       pausedNanos += nowNanos - sinceNanos;
       slot.release(Kind.MEMBERSHIP_CHANGE);
@@ -212,6 +216,11 @@ public final class MembershipChange {
 
   /** Advances the state machine. Runs after each step of the node. */
   public void advance(long nowNanos) {
+    Invariants.check((step == null) == (stage == Stage.IDLE), "every stage but IDLE has a step");
+    Invariants.check(
+        (slot.pending() == Kind.MEMBERSHIP_CHANGE)
+            == (stage == Stage.DRAINING || stage == Stage.ELECTING),
+        "a membership change holds writes while it drains or elects, and only then");
     if (step != null && stage == Stage.CHECKING) {
       checkVoters(step, nowNanos);
     }
@@ -290,9 +299,7 @@ public final class MembershipChange {
   private void beginNextStep(Membership members, Leader serving, long nowNanos) {
     // Without an election quorum, this node could not be re-elected.
     Step next =
-        serving.followers().failuresTolerated(nowNanos) < 0
-            ? null
-            : nextStep(members, serving, nowNanos);
+        serving.followers().spareVoters(nowNanos) < 0 ? null : nextStep(members, serving, nowNanos);
     if (next != null && !next.members().isVoter()) {
       // The node to be removed has become the leader meanwhile, and must transfer leadership first.
       int transferTarget = serving.targets().best(nowNanos);

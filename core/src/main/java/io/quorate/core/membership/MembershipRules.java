@@ -27,7 +27,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
     boolean removesLearner =
         request.add() == null && leaving != JointConfig.NO_NODE && leaving == config.learner();
     if (removesLearner) {
-      return checkElectionQuorum(leader.followers().failuresTolerated(nowNanos));
+      return checkElectionQuorum(leader.followers().spareVoters(nowNanos));
     } else if (!durable) {
       return "membership changes need a DATA_DIR on every node";
     } else if (config.size() == 1) {
@@ -54,7 +54,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
     int followers = members.config().size() - 1;
     return followers >= Followers.MAX
         ? "the leader has " + followers + " followers, which is the limit"
-        : checkElectionQuorum(leader.followers().failuresTolerated(nowNanos));
+        : checkElectionQuorum(leader.followers().spareVoters(nowNanos));
   }
 
   private @Nullable String checkRemoval(
@@ -77,8 +77,8 @@ public record MembershipRules(boolean durable, int initialMinimum) {
     // The joint configuration needs an election quorum of both the old and the new voters.
     return checkElectionQuorum(
         Math.min(
-            leader.followers().failuresTolerated(nowNanos),
-            leader.followers().failuresTolerated(nowNanos, members.followerOf(leaving))));
+            leader.followers().spareVoters(nowNanos),
+            leader.followers().spareVoters(nowNanos, members.followerOf(leaving))));
   }
 
   /**

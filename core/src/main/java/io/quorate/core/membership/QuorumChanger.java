@@ -1,5 +1,6 @@
 package io.quorate.core.membership;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Plural;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.Leader;
@@ -30,6 +31,8 @@ public final class QuorumChanger {
   private final RoleManager roles;
   private final NodeState state;
   private final boolean durable;
+
+  /** Invariant: replaced only after its callback has been called. */
   private @Nullable Pending pending;
 
   public QuorumChanger(RoleManager roles, NodeState state, boolean durable) {
@@ -82,6 +85,9 @@ public final class QuorumChanger {
       callback.accept(ClusterChangeOutcome.refused(rejection));
       return;
     }
+    Invariants.check(
+        pending == null || !(changesMinimum || automates),
+        "one change of the quorums is pending at a time");
     if (endsLowering) {
       minimum.forgetSmallQuorums();
     }

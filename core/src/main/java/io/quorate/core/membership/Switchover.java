@@ -1,5 +1,6 @@
 package io.quorate.core.membership;
 
+import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
@@ -7,6 +8,7 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.replicate.Followers;
+import io.quorate.core.replicate.TransferTargets;
 import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleManager;
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * the target is close, and has no slower disk than the leader. The leader then holds new writes,
  * waits until the target has acknowledged all earlier ones, and invites it to start an election.
  * Once the target leads, the held writes are redirected to it. If the target falls behind before it
- * is invited, writes go on again. Owned by {@code Node}.
+ * is invited, writes go on again.
+ *
+ * <p>If all followers lag, the leader's own links may be the cause, and no target would ever get
+ * close. The leader then holds writes for the whole catch-up. Owned by {@code Node}.
  */
 public final class Switchover {
 
@@ -49,6 +54,8 @@ public final class Switchover {
   private final ClusterChangeSlot slot;
   private final Outbox outbox;
   private final LeaderLimits limits;
+
+  /** Invariant: null unless the slot has a switchover. */
   private @Nullable Transfer transfer;
 
   /** Since when writes are held, if they are. */
@@ -57,7 +64,13 @@ public final class Switchover {
   /** Writes are not held before this time. */
   private long notBeforeNanos;
 
-  /** Whether the target has caught up and was invited. */
+  /** Whether no follower has been close at some time during the transfer. */
+  private boolean allLagged;
+
+  /**
+   * Whether the target has caught up and was invited. Invariant: writes are held from then until
+   * the transfer ends.
+   */
   private boolean invited;
 
   /** Whether the target has replied that it is a candidate. */
@@ -90,8 +103,10 @@ public final class Switchover {
     if (rejection != null) {
       callback.accept(ClusterChangeOutcome.refused(rejection));
     } else {
+      Invariants.check(transfer == null, "one switchover runs at a time");
       transfer =
           new Transfer(to, urlOf(to), state.epochState().leadership(), deadlineNanos, callback);
+      allLagged = false;
       invited = false;
       targetIsCandidate = false;
       nonCandidateReplies = 0;
@@ -122,7 +137,7 @@ public final class Switchover {
     if (leading.leader().targets().isDiverged(to)) {
       return DIVERGED;
     }
-    int spare = followers.failuresTolerated(nowNanos);
+    int spare = followers.spareVoters(nowNanos);
     return spare < 0
         ? "too few nodes can be reached to elect a leader: " + -spare + " more are needed"
         : null;
@@ -138,6 +153,9 @@ public final class Switchover {
     if (current == null) {
       return;
     }
+    Invariants.check(slot.isTaken(), "a switchover has the slot");
+    // The target would have to pull a later write, or would lose it.
+    Invariants.check(!invited || slot.isOccupied(), "writes are held once the target is invited");
     if (!(roles.current() instanceof LeaderRole role)) {
       if (!slot.isOccupied()) {
         complete(current, ClusterChangeOutcome.refused("this node no longer leads"));
@@ -172,8 +190,10 @@ public final class Switchover {
 
   /** Holds writes while the target is about to catch up, and invites it once it has. */
   private void prepare(Leader leader, Transfer current, long nowNanos) {
+    allLagged |= allLag(leader, nowNanos);
     boolean ready =
-        leader.targets().isClose(current.to(), nowNanos) && !hasWorseDisk(leader, current.to());
+        (allLagged || leader.targets().isClose(current.to(), nowNanos))
+            && !hasWorseDisk(leader, current.to());
     if (ready && !slot.isOccupied() && nowNanos >= notBeforeNanos) {
       heldSinceNanos = nowNanos;
       slot.replace(Kind.SWITCHOVER_CATCH_UP, Kind.SWITCHOVER);
@@ -190,18 +210,31 @@ public final class Switchover {
     }
   }
 
-  /** Writes would wait for the target's disk several times during its election, and ever after. */
+  /** Whether default writes are late anyway, so that holding them costs little. */
+  private static boolean allLag(Leader leader, long nowNanos) {
+    TransferTargets targets = leader.targets();
+    return leader.minimum().defaultQuorum() > 0
+        && targets.count(follower -> targets.isClose(follower, nowNanos), nowNanos) == 0;
+  }
+
+  /**
+   * Writes would wait for the target's disk several times during its election, and ever after. That
+   * is better than a full disk or wrong data.
+   */
   private boolean hasWorseDisk(Leader leader, int follower) {
     return leader.targets().diskSpeed(follower).isSlow()
         && !disk.speed().isSlow()
-        && !state.disk().isFull();
+        && !state.disk().isFull()
+        && !state.isDiverged();
   }
 
   private String describeDelay(Transfer current) {
-    return roles.current() instanceof LeaderRole leading
-            && hasWorseDisk(leading.leader(), current.to())
-        ? "the follower has a slow disk"
-        : "the follower could not catch up in time";
+    if (roles.current() instanceof LeaderRole leading
+        && hasWorseDisk(leading.leader(), current.to())) {
+      return "the follower has a slow disk";
+    }
+    return "the follower could not catch up in time"
+        + (allLagged ? " (no follower keeps up, so try a longer timeout)" : "");
   }
 
   /**
@@ -283,6 +316,7 @@ public final class Switchover {
   }
 
   private void complete(Transfer completed, ClusterChangeOutcome outcome) {
+    Invariants.check(completed.equals(transfer), "a switchover completes once");
     transfer = null;
     slot.release(slot.isOccupied() ? Kind.SWITCHOVER : Kind.SWITCHOVER_CATCH_UP);
     completed.callback().accept(outcome);

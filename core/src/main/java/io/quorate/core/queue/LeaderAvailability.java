@@ -29,7 +29,7 @@ public final class LeaderAvailability {
   @Nullable Leader openLeader() {
     return roles.current() instanceof LeaderRole leading
             && leading.isServing()
-            && !slot.isOccupied()
+            && !slot.holdsWrites()
         ? leading.leader()
         : null;
   }
@@ -45,7 +45,7 @@ public final class LeaderAvailability {
   }
 
   private boolean mustWait(int writeQuorum, int zones, long nowNanos) {
-    return slot.isOccupied()
+    return slot.holdsWrites()
         || roles.isBecomingLeader(writeQuorum, zones, nowNanos)
         || awaitsElection()
         || awaitsContact(zones > 1 ? Followers.MAX : writeQuorum, nowNanos);
@@ -82,7 +82,7 @@ public final class LeaderAvailability {
   Refusal notLeading() {
     ServingState serving = roles.servingState();
     String reason =
-        slot.isOccupied()
+        slot.holdsWrites()
             ? "the leadership is being handed over"
             : "the leader is waiting for its followers";
     return new Refusal(Refusal.Kind.NOT_LEADING, serving.isServing() ? reason : serving.describe());

@@ -248,7 +248,7 @@ public final class MinimumQuorum {
 
   /** Whether the nodes that are up could elect a leader under this minimum. */
   private boolean couldElectWith(int minimum, long nowNanos) {
-    return followers.available(nowNanos) + 1 >= ElectionQuorum.needed(followers.size(), minimum);
+    return followers.ableToVote(nowNanos) + 1 >= ElectionQuorum.needed(followers.size(), minimum);
   }
 
   /** Begins, continues or abandons a raise, and returns whether its policy may be issued. */

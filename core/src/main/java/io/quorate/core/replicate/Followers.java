@@ -477,15 +477,15 @@ public final class Followers {
    * How many more nodes, this one included, may fail before the rest can no longer elect a leader;
    * negative if they already cannot.
    */
-  public int failuresTolerated(long nowNanos) {
-    return failuresTolerated(nowNanos, JointConfig.NO_NODE);
+  public int spareVoters(long nowNanos) {
+    return spareVoters(nowNanos, JointConfig.NO_NODE);
   }
 
   /**
-   * As {@link #failuresTolerated(long)}, after removing a follower; {@link JointConfig#NO_NODE}
-   * removes none.
+   * As {@link #spareVoters(long)}, after removing a follower; {@link JointConfig#NO_NODE} removes
+   * none.
    */
-  public int failuresTolerated(long nowNanos, int without) {
+  public int spareVoters(long nowNanos, int without) {
     int available = 1;
     int voterCount = 0;
     for (FollowerProgress follower : all) {
@@ -498,12 +498,12 @@ public final class Followers {
   }
 
   /** How many voters could vote in time. That includes those that lag only because of a link. */
-  public int available(long nowNanos) {
-    return available(follower -> true, nowNanos);
+  public int ableToVote(long nowNanos) {
+    return ableToVote(follower -> true, nowNanos);
   }
 
-  /** As {@link #available(long)}, among these followers. */
-  public int available(IntPredicate among, long nowNanos) {
+  /** As {@link #ableToVote(long)}, among these followers. */
+  public int ableToVote(IntPredicate among, long nowNanos) {
     return count(follower -> among.test(follower.index) && canVote(follower, nowNanos));
   }
 

@@ -53,8 +53,7 @@ public final class TransferTargets {
    */
   public int best(IntPredicate among, long nowNanos) {
     return followers.all().stream()
-        .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
-        .filter(follower -> !isDiverged(follower.index))
+        .filter(follower -> isCandidate(follower, nowNanos) && among.test(follower.index))
         .max(
             Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
                 .thenComparing(follower -> !follower.diskSpeed.isSlow())
@@ -65,12 +64,27 @@ public final class TransferTargets {
         .orElse(JointConfig.NO_NODE);
   }
 
+  /** Those of these followers among which {@link #best} chooses: bit f is follower f. */
+  public long candidates(IntPredicate among, long nowNanos) {
+    long mask = 0;
+    for (FollowerProgress follower : followers.all()) {
+      if (isCandidate(follower, nowNanos) && among.test(follower.index)) {
+        mask |= 1L << follower.index;
+      }
+    }
+    return mask;
+  }
+
   /** How many of these followers are streaming voters. */
   public int count(IntPredicate among, long nowNanos) {
     return (int)
         followers.all().stream()
             .filter(follower -> isStreamingVoter(follower, nowNanos) && among.test(follower.index))
             .count();
+  }
+
+  private boolean isCandidate(FollowerProgress follower, long nowNanos) {
+    return isStreamingVoter(follower, nowNanos) && !isDiverged(follower.index);
   }
 
   private boolean isStreamingVoter(FollowerProgress follower, long nowNanos) {

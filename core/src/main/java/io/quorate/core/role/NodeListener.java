@@ -18,17 +18,12 @@ public interface NodeListener {
   /** This node is about to give up a leadership. */
   default void onStepDown(Leadership ending, String reason) {}
 
-  /** This leader begins a switchover to a node in the preferred zone. */
-  default void onMoveToZone(String zone) {}
-
-  /** This leader begins a switchover because its disk is full. */
-  default void onMoveFromFullDisk() {}
-
-  /** This leader begins a switchover because its disk stays slow. */
-  default void onMoveFromSlowDisk() {}
-
-  /** This leader begins a switchover because its data differs from that of a majority. */
-  default void onMoveFromDivergedData() {}
+  /**
+   * This leader begins a switchover by itself.
+   *
+   * @param preferredZone empty if there is none
+   */
+  default void onHandover(HandoverReason reason, String preferredZone) {}
 
   /** A step has ended, and may have set a timer. */
   default void onStepEnded() {}

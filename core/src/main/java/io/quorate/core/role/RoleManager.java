@@ -194,8 +194,8 @@ public final class RoleManager {
    * Whether another node should lead because this node's disk has stalled or lost its data.
    * Followers do not notice, because heartbeats do not need the disk. Followers whose own disks
    * stall do not count as successors. If this node's log is stuck for lack of space, neither do
-   * those with full disks: reads continue here. {@code DiskHandover} cannot help such a node,
-   * because a switchover needs its vote on disk.
+   * those with full disks: reads continue here. {@code Handover} cannot help such a node, because a
+   * switchover needs its vote on disk.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     boolean stuck =
@@ -205,8 +205,8 @@ public final class RoleManager {
     }
     Followers followers = leader.followers();
     boolean lacksSpace = Disk.isExhausted(state.disk()) && !state.disk().isLost();
-    int noBetter = lacksSpace ? followers.available(followers::isDiskFull, nowNanos) : 0;
-    return followers.failuresTolerated(nowNanos) > noBetter;
+    int noBetter = lacksSpace ? followers.ableToVote(followers::isDiskFull, nowNanos) : 0;
+    return followers.spareVoters(nowNanos) > noBetter;
   }
 
   /**

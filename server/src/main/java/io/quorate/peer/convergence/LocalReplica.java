@@ -28,6 +28,7 @@ public final class LocalReplica {
 
   private final EventLoop loop;
   private final Node core;
+  private final Runnable afterVerdict;
   private final Background reader = new Background("comparison");
 
   /** 0 if there are no periodic comparisons. */
@@ -39,7 +40,11 @@ public final class LocalReplica {
   private @Nullable Long agreedNanos;
   private volatile DifferingKeys divergence = DifferingKeys.NONE;
 
-  public LocalReplica(EventLoop loop, Node core) {
+  /**
+   * @param afterVerdict called when this node has been found to differ, or has been cleared
+   */
+  public LocalReplica(EventLoop loop, Node core, Runnable afterVerdict) {
+    this.afterVerdict = afterVerdict;
     this.loop = loop;
     this.core = core;
   }
@@ -96,7 +101,8 @@ public final class LocalReplica {
     }
     if (verdict.standing() != Standing.UNCHANGED) {
       divergence = verdict.standing() == Standing.DIVERGED ? verdict.keys() : DifferingKeys.NONE;
-      core.failStop().run(() -> core.state().setDiverged(!divergence.isEmpty()));
+      core.setDiverged(!divergence.isEmpty(), nowNanos);
+      afterVerdict.run();
     }
   }
 

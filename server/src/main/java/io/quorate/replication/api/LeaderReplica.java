@@ -81,7 +81,7 @@ public interface LeaderReplica extends Replica {
   /**
    * Like {@link #servingState}, but the read lease must hold, too. Call this after reading the
    * value: a leader whose read lease still holds was the only one at the time of the read (Ongaro's
-   * dissertation, section 6.4.1).
+   * dissertation, section 6.4.1). Nor may the leader be handing over because its data differs.
    */
   ServingState confirmedReadState();
 

@@ -79,6 +79,20 @@ final class TransactionTest {
   }
 
   @Test
+  void fencedLeaderServesOnlyLocalReads() {
+    wire.put(N, "2");
+    leader.fenced = true;
+    batch(GET).assertUnavailable();
+    batch("{'op':'check','key':'n','if_match':'*'}").assertUnavailable();
+    for (String target : List.of(N, "/v1/kv/absent", "/v1/kv")) {
+      ReceivedResponse refused = wire.call("GET", target);
+      refused.assertUnavailable();
+      assertThat(refused.text()).contains("data differs");
+    }
+    assertThat(wire.call("GET", N + "?consistency=local").text()).isEqualTo("2");
+  }
+
+  @Test
   void addKeepsTheTimeToLiveUnlessItHasOne() {
     batch(ADD.replace("}", ",'ttl':'1s'}"));
     batch(ADD);

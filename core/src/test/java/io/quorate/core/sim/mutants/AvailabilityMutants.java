@@ -13,9 +13,9 @@ final class AvailabilityMutants {
         Mutant.of(
             "a leader with a full disk keeps leading",
             Invariant.AVAILABLE,
-            "Node.java",
-            "diskHandover.tick(slot.isTaken(), nowNanos);",
-            ""),
+            "Handover.java",
+            "case DISK_FULL -> state.disk().isFull();",
+            "case DISK_FULL -> false;"),
         Mutant.of(
             "a lower minimum applies before it is committed",
             Invariant.MINIMUM_HOLDS,

@@ -34,7 +34,7 @@ final class LagMutants {
             Invariant.GRACE_OUTLASTS_OUTAGE,
             "OutageDetector.java",
             "!defaultQuorum.readiness(nowNanos).isReady()",
-            "followers.available(nowNanos) < defaultQuorum.followersNeeded()"),
+            "followers.ableToVote(nowNanos) < defaultQuorum.followersNeeded()"),
         Mutant.of(
             "lag: one lagging follower is an outage",
             Invariant.GRACE_IS_BOUNDED,

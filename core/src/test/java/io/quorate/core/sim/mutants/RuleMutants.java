@@ -44,7 +44,7 @@ public final class RuleMutants {
         Mutant.of(
             "degraded: a leader stays on its disk if default writes need it",
             Invariant.NO_WORSE_THAN_DEAD,
-            "DiskHandover.java",
+            "Handover.java",
             "return leader.minimum().enforced();",
             "return Math.max(leader.minimum().defaultQuorum(), leader.minimum().enforced());"),
         Mutant.of(

@@ -14,13 +14,13 @@ final class SlowMutants {
         Mutant.of(
             "slowness: a leader with a slow disk keeps leading",
             Invariant.AVAILABLE,
-            "DiskHandover.java",
+            "Handover.java",
             "disk.staysSlow()",
             "nowNanos < 0"),
         Mutant.of(
             "slowness: one slow fsync moves the leadership",
             Invariant.LEADER_STABILITY,
-            "DiskHandover.java",
+            "Handover.java",
             "disk.staysSlow()",
             "disk.speed().isSlow()"),
         Mutant.of(

@@ -18,6 +18,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.HandoverReason;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.sim.checks.Ballot;
@@ -346,21 +347,7 @@ public final class SimNode implements Outbox {
     }
 
     @Override
-    public void onMoveToZone(String zone) {
-      onMove();
-    }
-
-    @Override
-    public void onMoveFromFullDisk() {
-      onMove();
-    }
-
-    @Override
-    public void onMoveFromSlowDisk() {
-      onMove();
-    }
-
-    private void onMove() {
+    public void onHandover(HandoverReason reason, String preferredZone) {
       world.trace(() -> SimNode.this + " begins a switchover");
       movesUntilNanos = nowNanos() + 2 * Plan.LINK_TIMEOUT_NANOS;
     }

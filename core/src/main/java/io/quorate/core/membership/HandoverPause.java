@@ -1,0 +1,68 @@
+package io.quorate.core.membership;
+
+import io.quorate.core.data.Invariants;
+import io.quorate.core.replicate.Followers;
+import io.quorate.core.role.HandoverReason;
+
+/**
+ * The wait before a hand-over for one reason. A switchover holds all writes, so each attempt
+ * doubles the wait for this node's next one. Owned by {@link Handover}.
+ */
+final class HandoverPause {
+
+  private final HandoverReason reason;
+  private final long linkTimeoutNanos;
+
+  /** The followers that were suitable targets at the latest tick: bit f is follower f. */
+  private long suitableMask;
+
+  /** Since when each follower in {@link #suitableMask} has been suitable without interruption. */
+  private final long[] suitableSinceNanos = new long[Followers.MAX];
+
+  /** The recent attempts. Invariant: not negative. */
+  private int attempts;
+
+  private long attemptNanos;
+
+  HandoverPause(HandoverReason reason, long linkTimeoutNanos) {
+    this.reason = reason;
+    this.linkTimeoutNanos = linkTimeoutNanos;
+  }
+
+  /** Records the followers that are suitable now, and returns those whose wait is over. */
+  long update(long suitable, long nowNanos) {
+    if (nowNanos - attemptNanos > reason.forgetTimeouts() * linkTimeoutNanos) {
+      forgetAttempts();
+    }
+    long waitNanos = reason.waitTimeouts(attempts) * linkTimeoutNanos;
+    long due = 0;
+    for (long rest = suitable; rest != 0; rest &= rest - 1) {
+      int follower = Long.numberOfTrailingZeros(rest);
+      long bit = 1L << follower;
+      if ((suitableMask & bit) == 0) {
+        suitableSinceNanos[follower] = nowNanos;
+      }
+      if (nowNanos - suitableSinceNanos[follower] >= waitNanos) {
+        due |= bit;
+      }
+    }
+    suitableMask = suitable;
+    return due;
+  }
+
+  /** Makes every follower begin its wait again. */
+  void restart() {
+    suitableMask = 0;
+  }
+
+  void onAttempt(int target, long nowNanos) {
+    Invariants.check((suitableMask & (1L << target)) != 0, "a hand-over has a suitable target");
+    attempts++;
+    attemptNanos = nowNanos;
+    restart();
+  }
+
+  void forgetAttempts() {
+    attempts = 0;
+  }
+}
