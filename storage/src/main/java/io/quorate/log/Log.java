@@ -297,8 +297,8 @@ public final class Log implements Disk {
   }
 
   @Override
-  public long snapshotBytesWritten() {
-    return snapshotBytesWritten.get();
+  public long backgroundBytesWritten() {
+    return snapshotBytesWritten.get() + segments.preallocatedBytes();
   }
 
   /** The {@link #capacityBytes}, or 0 while the queue is full. One write may cross its limit. */

@@ -239,6 +239,11 @@ final class SegmentWriter {
     }
   }
 
+  /** How many zeros this process has written. Any thread. */
+  long preallocatedBytes() {
+    return spare.writtenBytes();
+  }
+
   /** Whether the next segment is ready. */
   boolean hasSpare() {
     return spare.isReady();

@@ -22,8 +22,8 @@ public interface Disk extends Journal {
     return position() - persisted();
   }
 
-  /** How many bytes of snapshots this process has written. Only grows. */
-  default long snapshotBytesWritten() {
+  /** How much this process has written besides records: snapshots and preallocation. Only grows. */
+  default long backgroundBytesWritten() {
     return 0;
   }
 

@@ -50,8 +50,10 @@ public final class DiskMonitor {
 
   private long currentWaitNanos;
 
-  /** How much of the current wait its size explains. */
-  private long explainedNanos;
+  /** The unpersisted bytes, and the disk's count of background bytes, when that wait began. */
+  private long waitBytes;
+
+  private long backgroundBytesBefore;
 
   /** Whether the last wait was slow for its size. */
   private boolean lastWaitWasSlow;
@@ -113,7 +115,8 @@ public final class DiskMonitor {
       currentWaitNanos += elapsedNanos;
     }
     if (currentWaitNanos == 0) {
-      explainedNanos = nanosToWrite(state.disk().unpersistedBytes(), 1);
+      waitBytes = state.disk().unpersistedBytes();
+      backgroundBytesBefore = state.disk().backgroundBytesWritten();
     }
     if (!isCurrentWaitSlow()
         && nowNanos - lastSlowWaitEndedNanos > SERIES_GAP_TIMEOUTS * linkTimeoutNanos) {
@@ -129,7 +132,10 @@ public final class DiskMonitor {
     return (long) (Math.min((double) bytes / STEP_BYTES, maxTimeouts) * linkTimeoutNanos);
   }
 
+  /** Records also wait for the preallocation and the snapshots that the load has made necessary. */
   private boolean isCurrentWaitSlow() {
+    long backgroundBytes = state.disk().backgroundBytesWritten() - backgroundBytesBefore;
+    long explainedNanos = nanosToWrite(waitBytes + backgroundBytes, 1);
     return currentWaitNanos - explainedNanos > slowNanos;
   }
 
@@ -211,7 +217,7 @@ public final class DiskMonitor {
    */
   public boolean staysSlow() {
     if (isLogPaused()) {
-      long snapshotNanos = nanosToWrite(pause.snapshotBytes(state.disk()), SNAPSHOT_TIMEOUTS);
+      long snapshotNanos = nanosToWrite(pause.backgroundBytes(state.disk()), SNAPSHOT_TIMEOUTS);
       if (pause.nanos() - snapshotNanos > linkTimeoutNanos) {
         return true;
       }

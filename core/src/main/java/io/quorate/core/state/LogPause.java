@@ -15,8 +15,8 @@ final class LogPause {
   private long lastVersion;
   private long nanos;
 
-  /** The disk's count of snapshot bytes when the pause began. */
-  private long snapshotBytesBefore;
+  /** The disk's count of background bytes when the pause began. */
+  private long backgroundBytesBefore;
 
   /**
    * @param writeWaits whether a write waits for capacity in the log
@@ -37,13 +37,13 @@ final class LogPause {
     } else {
       freeBytes = writeWaits ? free : NOT_PAUSED;
       nanos = 0;
-      snapshotBytesBefore = disk.snapshotBytesWritten();
+      backgroundBytesBefore = disk.backgroundBytesWritten();
     }
   }
 
-  /** How much of a snapshot the disk has written during the pause. */
-  long snapshotBytes(Disk disk) {
-    return disk.snapshotBytesWritten() - snapshotBytesBefore;
+  /** How much of a snapshot or a new segment the disk has written during the pause. */
+  long backgroundBytes(Disk disk) {
+    return disk.backgroundBytesWritten() - backgroundBytesBefore;
   }
 
   long nanos() {

@@ -144,6 +144,17 @@ final class DiskMonitorTest {
   }
 
   @Test
+  void smallWriteBehindASnapshotIsNoSlowFsync() {
+    for (int round = 0; round < 10; round++) {
+      disk.position++;
+      run(500);
+      disk.backgroundBytes += 4 << 20;
+      fsync(500);
+      assertThat(monitor.staysSlow()).isFalse();
+    }
+  }
+
+  @Test
   void noBacklogExcusesADiskOnWhichDefaultWritesTimeOut() {
     for (int round = 0; round < 3; round++) {
       fsync(1 << 30, 2_600);
@@ -157,7 +168,7 @@ final class DiskMonitorTest {
     writeWaits = true;
     for (int second = 1; second <= 7; second++) {
       run(980);
-      disk.snapshotBytes += 50 << 20;
+      disk.backgroundBytes += 50 << 20;
       assertThat(monitor.staysSlow()).isEqualTo(second == 7);
     }
   }
@@ -165,7 +176,7 @@ final class DiskMonitorTest {
   private static final class ScriptedDisk extends Disk.None {
     long position;
     long persisted;
-    long snapshotBytes;
+    long backgroundBytes;
     boolean full;
     long freeBytes = Long.MAX_VALUE;
 
@@ -185,8 +196,8 @@ final class DiskMonitorTest {
     }
 
     @Override
-    public long snapshotBytesWritten() {
-      return snapshotBytes;
+    public long backgroundBytesWritten() {
+      return backgroundBytes;
     }
 
     @Override

@@ -121,7 +121,7 @@ final class StoryDisk {
     return switch (method.getName()) {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
-      case "unpersistedBytes", "snapshotBytesWritten" -> 0L;
+      case "unpersistedBytes", "backgroundBytesWritten" -> 0L;
       case "freeBytes" -> lost || busy || full ? 0L : Long.MAX_VALUE;
       case "isFull" -> lost || full || nearlyFull;
       case "isLost" -> lost;

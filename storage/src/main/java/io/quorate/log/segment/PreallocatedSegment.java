@@ -6,6 +6,7 @@ import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import io.quorate.log.storage.Zeros;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ public final class PreallocatedSegment {
   /** Zeros written and fsynced so far. Invariant: at most {@link #sizeBytes}. */
   private long filledBytes;
 
+  private final AtomicLong writtenBytes = new AtomicLong();
+
   private boolean ready;
   private boolean full;
   private long retryAtNanos;
@@ -41,6 +44,11 @@ public final class PreallocatedSegment {
   /** From now on, the disk counts as full if a new segment would leave less than this free. */
   public void leaveFree(long bytes) {
     reservedBytes = bytes;
+  }
+
+  /** The zeros written for this segment and all before it. Any thread. */
+  public long writtenBytes() {
+    return writtenBytes.get();
   }
 
   public boolean isReady() {
@@ -88,6 +96,7 @@ public final class PreallocatedSegment {
       long to = Math.min(sizeBytes, filledBytes + maxBytes);
       Zeros.write(target, filledBytes, to);
       target.fsync();
+      writtenBytes.addAndGet(to - filledBytes);
       filledBytes = to;
       Invariants.check(filledBytes <= sizeBytes, "zeros end with the segment");
       if (filledBytes == sizeBytes) {
