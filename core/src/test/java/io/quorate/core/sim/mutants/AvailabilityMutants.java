@@ -146,7 +146,7 @@ final class AvailabilityMutants {
             "a stuck write holds back watches for good",
             Invariant.AVAILABLE,
             "WritePath.java",
-            "releaser.releaseStuck(context.minimum().enforced());",
+            "releaser.releaseStuck(context.minimum().enforced(), nowNanos);",
             ""),
         Mutant.of(
             "a visible write keeps its share of the budget",
