@@ -5,6 +5,7 @@
  *   disk-PORT       the milliseconds that each fsync of that node waits
  *   snapshot-PORT   the same, but only for the fsyncs of a snapshot
  *   hang-PORT       1, to block each fsync until the file is deleted
+ *   write-PORT      the bytes per second that all of the node's writes to files share
  *   space-PORT      the mebibytes that the node's file systems report as free
  *   link-PORT       the bytes per second of each connection between that node and another
  *   NAME.reached    created here once the limit in NAME has affected something
@@ -25,6 +26,7 @@
 #include <sys/socket.h>
 #include <sys/statvfs.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 #define MAX_DESCRIPTORS 65536
@@ -89,6 +91,31 @@ static int sync_slowly(long call, int descriptor) {
 int fsync(int descriptor) { return sync_slowly(SYS_fsync, descriptor); }
 
 int fdatasync(int descriptor) { return sync_slowly(SYS_fdatasync, descriptor); }
+
+/* Waits until the disk has written all earlier bytes, and these. */
+static void await_bandwidth(size_t bytes, int bytes_per_second) {
+  static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+  static long long free_at_micros;
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  long long now_micros = now.tv_sec * 1000000LL + now.tv_nsec / 1000;
+  pthread_mutex_lock(&mutex);
+  if (free_at_micros < now_micros) free_at_micros = now_micros;
+  free_at_micros += bytes * 1000000LL / bytes_per_second;
+  long long wait_micros = free_at_micros - now_micros;
+  pthread_mutex_unlock(&mutex);
+  usleep(wait_micros);
+}
+
+/* The JDK writes to a position in a file with this function. */
+ssize_t pwrite64(int descriptor, const void *bytes, size_t count, off64_t offset) {
+  int rate = read_limit("write", own_port());
+  if (rate > 0) {
+    await_bandwidth(count, rate);
+    report_reached("write", own_port());
+  }
+  return syscall(SYS_pwrite64, descriptor, bytes, count, offset);
+}
 
 /* The JDK queries free space with this function. */
 int statvfs64(const char *path, struct statvfs64 *status) {

@@ -28,9 +28,13 @@ final class Ledger {
 
   /** Records a confirmed put. Later puts, confirmed or not, may replace its value. */
   void recordOverwrite(String key, String value, WriteResult result) {
+    recordOverwrite(key, value, new Revision(result.epoch(), result.version()));
+  }
+
+  void recordOverwrite(String key, String value, Revision revision) {
     newest.merge(
         key,
-        new Confirmed(new Revision(result.epoch(), result.version()), value.hashCode()),
+        new Confirmed(revision, value.hashCode()),
         (known, other) -> known.revision().compareTo(other.revision()) > 0 ? known : other);
   }
 

@@ -85,6 +85,11 @@ final class LockChecker {
     assertThat(violation).withFailMessage("%s", violation).isEmpty();
   }
 
+  synchronized void assertEveryRenewalConfirmed() {
+    assertNoViolation();
+    assertThat(lastFailure).as("last failed renewal").isEqualTo("none");
+  }
+
   synchronized String summary() {
     return (isLost() ? "the lock was lost" : "the lock was held")
         + (onlyMinorityStrained.getAsBoolean()

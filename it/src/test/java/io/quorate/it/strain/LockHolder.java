@@ -11,6 +11,7 @@ import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.LoadThreads;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +42,12 @@ final class LockHolder implements AutoCloseable {
   private volatile @Nullable NodeClient forwarder;
 
   LockHolder(StrainedCluster cluster, LockChecker checker) {
+    this(cluster.nodes().stream().map(node -> node.client().url()).toList(), checker);
+  }
+
+  LockHolder(List<String> urls, LockChecker checker) {
     this.checker = checker;
-    this.anyNode =
-        ClusterClient.of(
-            cluster.nodes().stream().map(node -> clientOf(node.client().url())).toList());
+    this.anyNode = ClusterClient.of(urls.stream().map(this::clientOf).toList());
   }
 
   private NodeClient clientOf(String url) {

@@ -49,6 +49,11 @@ final class Throttles {
     return set("disk", node, millis);
   }
 
+  /** Limits the bandwidth of the node's disk. Returns whether a write has been delayed since. */
+  BooleanSupplier limitDiskBandwidth(NodeAddress node, int bytesPerSecond) {
+    return set("write", node, bytesPerSecond);
+  }
+
   /** Blocks each fsync of the node. Returns whether one has been blocked since. */
   BooleanSupplier hangDisk(NodeAddress node) {
     return set("hang", node, 1);
