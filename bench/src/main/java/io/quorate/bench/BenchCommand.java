@@ -4,6 +4,11 @@ import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.builds.Build;
 import io.quorate.bench.builds.BuildComparison;
 import io.quorate.bench.builds.BuildReport;
+import io.quorate.bench.overload.Overload;
+import io.quorate.bench.overload.OverloadPicture;
+import io.quorate.bench.overload.OverloadReport;
+import io.quorate.bench.overload.OverloadRun;
+import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
@@ -12,7 +17,9 @@ import io.quorate.bench.results.Versions;
 import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
+import io.quorate.bench.tools.Tool;
 import io.quorate.charts.AtomicFile;
+import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
@@ -31,7 +38,9 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -82,6 +91,13 @@ final class BenchCommand extends LoadCommand {
   private boolean scaling;
 
   @Option(
+      names = "--overload",
+      description =
+          "instead of the table: what Quorate and etcd serve when they are offered up to ten times"
+              + " their capacity of CPU time, the leader's uplink or the disks")
+  private boolean overload;
+
+  @Option(
       names = "--against",
       paramLabel = "JAR",
       description =
@@ -112,7 +128,14 @@ final class BenchCommand extends LoadCommand {
     int defaultRounds = quick ? Plan.QUICK_ROUNDS : fullRounds;
     int roundCount =
         rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
-    Set<Row> requested = only == null ? EnumSet.allOf(Row.class) : rows(only);
+    if (overload && (scaling || builds || rounds != null)) {
+      throw CommandException.badUsage("--overload takes no --scaling, --against or --rounds");
+    }
+    Set<Row> requested = only == null || overload ? EnumSet.allOf(Row.class) : rows(only);
+    Set<Scenario> scenarios =
+        only != null && overload
+            ? named(only, Scenario.class, Scenario::id)
+            : EnumSet.allOf(Scenario.class);
     if (scaling && only != null) {
       throw CommandException.flag("--only", only, "nothing together with --scaling");
     }
@@ -140,6 +163,9 @@ final class BenchCommand extends LoadCommand {
           new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);
       if (builds) {
         return builds(bench, only == null ? Set.of(Row.YCSB_A) : requested, directory, date, typed);
+      }
+      if (overload) {
+        return overload(bench, scenarios, directory, date, typed);
       }
       return scaling
           ? curves(bench, directory, date, typed)
@@ -196,6 +222,47 @@ final class BenchCommand extends LoadCommand {
     return context().stop().isRequested() || broken ? ExitStatus.FAILED : 0;
   }
 
+  private int overload(
+      Bench bench, Set<Scenario> scenarios, Path directory, String date, String typed)
+      throws CommandException {
+    requireRealDisk(directory);
+    String etcd = Objects.requireNonNull(Versions.of(bench).get(Tool.ETCD.command()));
+    String commit = Versions.commit(bench, sources());
+    Overload measured = new Overload(bench);
+    measured.measure(scenarios);
+    OverloadRun run =
+        new OverloadRun(
+            typed,
+            date,
+            commit,
+            Machine.here(),
+            etcd,
+            bench.plan().overloadStep().toSeconds(),
+            measured.curves(),
+            measured.problems());
+    String markdown = OverloadReport.markdown(run);
+    write(directory.resolve("overload.json"), Json.pretty(run));
+    write(directory.resolve("overload.md"), markdown);
+    if (!run.curves().isEmpty()) {
+      try {
+        OverloadPicture.of(run).write(directory);
+      } catch (IOException failed) {
+        throw CommandException.failed("cannot write the chart to " + directory + ": " + failed);
+      }
+    }
+    context().out().println();
+    context().out().print(markdown);
+    context().out().println("written to " + directory.resolve("overload.{json,md,svg,png}"));
+    return context().stop().isRequested() || !run.problems().isEmpty() ? ExitStatus.FAILED : 0;
+  }
+
+  private static void requireRealDisk(Path directory) throws CommandException {
+    String unsuitable = RealDisk.unsuitableReason(directory);
+    if (unsuitable != null) {
+      throw CommandException.badUsage(unsuitable);
+    }
+  }
+
   private int builds(Bench bench, Set<Row> requested, Path directory, String date, String typed)
       throws CommandException {
     Load load = onlyLoad(requested);
@@ -203,10 +270,7 @@ final class BenchCommand extends LoadCommand {
     if (againstOptions != null) {
       other = other.withOptions(Path.of(againstOptions));
     }
-    String unsuitable = RealDisk.unsuitableReason(directory);
-    if (unsuitable != null) {
-      throw CommandException.badUsage(unsuitable);
-    }
+    requireRealDisk(directory);
     BuildReport report =
         new BuildComparison(bench, Build.of(jar(), bench.scratch()), other, load).measure();
     String markdown = heading(typed, date) + report.markdown();
@@ -234,16 +298,24 @@ final class BenchCommand extends LoadCommand {
   }
 
   static Set<Row> rows(String got) throws CommandException {
-    Set<Row> rows = EnumSet.noneOf(Row.class);
+    return named(got, Row.class, Row::id);
+  }
+
+  private static <R extends Enum<R>> Set<R> named(String got, Class<R> type, Function<R, String> id)
+      throws CommandException {
+    Set<R> rows = EnumSet.noneOf(type);
     for (String name : got.split(",", -1)) {
-      Row named =
-          Arrays.stream(Row.values()).filter(row -> row.id().equals(name)).findFirst().orElse(null);
+      R named =
+          Arrays.stream(type.getEnumConstants())
+              .filter(row -> id.apply(row).equals(name))
+              .findFirst()
+              .orElse(null);
       if (named == null) {
         throw CommandException.badUsage(
             "--only: this release has no row '"
                 + name
                 + "'; its rows are "
-                + Arrays.stream(Row.values()).map(Row::id).collect(Collectors.joining(", ")));
+                + Arrays.stream(type.getEnumConstants()).map(id).collect(Collectors.joining(", ")));
       }
       rows.add(named);
     }

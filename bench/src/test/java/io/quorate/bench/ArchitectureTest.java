@@ -28,6 +28,7 @@ final class ArchitectureTest {
           List.of(
               "io.quorate.bench",
               "io.quorate.bench.builds",
+              "io.quorate.bench.overload",
               "io.quorate.bench.rows",
               "io.quorate.bench.app",
               "io.quorate.bench.peers",

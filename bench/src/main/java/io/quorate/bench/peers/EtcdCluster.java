@@ -25,11 +25,14 @@ public final class EtcdCluster implements KillableCluster {
 
   private final Bench bench;
   private final Path data;
+  private final List<String> launcher;
   private final List<NodeProcess> servers = new ArrayList<>();
   private final List<NodeUrl> members;
   private final List<Network.Endpoint> peers;
 
-  private EtcdCluster(Bench bench, Path data, List<Network.Endpoint> endpoints) {
+  private EtcdCluster(
+      Bench bench, Path data, List<Network.Endpoint> endpoints, List<String> launcher) {
+    this.launcher = launcher;
     this.bench = bench;
     this.data = data;
     int count = endpoints.size() / 2;
@@ -49,7 +52,18 @@ public final class EtcdCluster implements KillableCluster {
   /** Starts members that reach each other through this network. */
   public static EtcdCluster start(Bench bench, int count, Path data, Network network)
       throws CommandException {
-    EtcdCluster started = new EtcdCluster(bench, data, network.endpoints(2 * count));
+    return start(bench, count, data, network, List.of());
+  }
+
+  /**
+   * Starts members through another program.
+   *
+   * @param launcher the words before each member's command
+   */
+  public static EtcdCluster start(
+      Bench bench, int count, Path data, Network network, List<String> launcher)
+      throws CommandException {
+    EtcdCluster started = new EtcdCluster(bench, data, network.endpoints(2 * count), launcher);
     try {
       for (int at = 0; at < count; at++) {
         started.servers.add(started.run(at));
@@ -63,7 +77,9 @@ public final class EtcdCluster implements KillableCluster {
   }
 
   private NodeProcess run(int at) throws CommandException {
-    return bench.server("etcd-" + at, command(at));
+    List<String> launched = new ArrayList<>(launcher);
+    launched.addAll(command(at));
+    return bench.server("etcd-" + at, launched);
   }
 
   private List<String> command(int at) {
@@ -129,19 +145,22 @@ public final class EtcdCluster implements KillableCluster {
   @Override
   public int leader() {
     for (int at = 0; at < members.size(); at++) {
-      Response response =
-          bench
-              .client()
-              .execute(
-                  members.get(at),
-                  Request.of("POST", "/v3/maintenance/status").withBody(new byte[] {'{', '}'}),
-                  RESPONSE_TIMEOUT);
-      JsonNode json = response.json();
+      JsonNode json = status(at);
       if (json.hasNonNull("leader") && json.path("leader").equals(json.at("/header/member_id"))) {
         return at;
       }
     }
     return -1;
+  }
+
+  @Override
+  public long epoch(int server) {
+    return status(server).path("raftTerm").asLong(-1);
+  }
+
+  private JsonNode status(int at) {
+    Request request = Request.of("POST", "/v3/maintenance/status").withBody(new byte[] {'{', '}'});
+    return bench.client().execute(members.get(at), request, RESPONSE_TIMEOUT).json();
   }
 
   @Override

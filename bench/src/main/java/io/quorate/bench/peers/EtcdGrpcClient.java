@@ -35,8 +35,9 @@ import org.HdrHistogram.Histogram;
 final class EtcdGrpcClient {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(20);
-  private static final String STATUS = "grpc-status";
-  private static final String SUCCESS = "0";
+  private static final int PREFIX_BYTES = 5;
+  static final String STATUS = "grpc-status";
+  static final String SUCCESS = "0";
 
   private final long lengthNanos;
   private final long maxPauseNanos;
@@ -56,31 +57,47 @@ final class EtcdGrpcClient {
   private EtcdGrpcClient(int port, Duration maxPause, Duration length) {
     maxPauseNanos = maxPause.toNanos();
     lengthNanos = length.toNanos();
-    headers =
-        new DefaultHttp2Headers()
-            .method("POST")
-            .scheme("http")
-            .authority(LocalCluster.HOST + ":" + port)
-            .path("/etcdserverpb.KV/Put")
-            .add("content-type", "application/grpc")
-            .add("te", "trailers");
+    headers = putHeaders(port);
+  }
+
+  static Http2Headers putHeaders(int port) {
+    return new DefaultHttp2Headers()
+        .method("POST")
+        .scheme("http")
+        .authority(LocalCluster.HOST + ":" + port)
+        .path("/etcdserverpb.KV/Put")
+        .add("content-type", "application/grpc")
+        .add("te", "trailers");
+  }
+
+  /** A message that can be sent many times. */
+  static ByteBuf message(String key, String value) {
+    ByteBuf parts = message(key, value.getBytes(StandardCharsets.US_ASCII));
+    return Unpooled.unreleasableBuffer(Unpooled.buffer().writeBytes(parts));
   }
 
   /**
-   * A message of gRPC with a {@code PutRequest}, both texts shorter than 128 bytes:
+   * A message of gRPC with a {@code PutRequest}. It shares the value's array.
    *
    * <pre>
-   *   0 | length, 4 bytes | 0x0A | length | key | 0x12 | length | value
+   *   0 | length, 4 bytes | 0x0A | length, varint | key | 0x12 | length, varint | value
    * </pre>
    */
-  static ByteBuf message(String key, String value) {
-    ByteBuf message = Unpooled.buffer();
-    message.writeByte(0).writeInt(key.length() + value.length() + 4);
-    message.writeByte(0x0A).writeByte(key.length());
-    message.writeCharSequence(key, StandardCharsets.US_ASCII);
-    message.writeByte(0x12).writeByte(value.length());
-    message.writeCharSequence(value, StandardCharsets.US_ASCII);
-    return Unpooled.unreleasableBuffer(message);
+  static ByteBuf message(String key, byte[] value) {
+    ByteBuf head = Unpooled.buffer().writeZero(PREFIX_BYTES);
+    writeVarint(head.writeByte(0x0A), key.length());
+    head.writeCharSequence(key, StandardCharsets.US_ASCII);
+    writeVarint(head.writeByte(0x12), value.length);
+    head.setInt(1, head.readableBytes() - PREFIX_BYTES + value.length);
+    return Unpooled.wrappedBuffer(head, Unpooled.wrappedBuffer(value));
+  }
+
+  private static void writeVarint(ByteBuf out, int number) {
+    int rest = number;
+    for (; rest >= 0x80; rest >>>= 7) {
+      out.writeByte(rest | 0x80);
+    }
+    out.writeByte(rest);
   }
 
   /**

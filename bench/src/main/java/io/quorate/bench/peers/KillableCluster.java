@@ -21,6 +21,9 @@ public interface KillableCluster extends AutoCloseable {
   /** Which server leads; -1 while none does. */
   int leader() throws CommandException;
 
+  /** The epoch or term that a server is in; -1 if it does not respond. */
+  long epoch(int server);
+
   /** Whether all servers run and have caught up. */
   boolean isFullyRecovered() throws CommandException;
 

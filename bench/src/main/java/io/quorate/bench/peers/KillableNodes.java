@@ -109,6 +109,11 @@ public final class KillableNodes implements KillableCluster {
   }
 
   @Override
+  public long epoch(int server) {
+    return status(server).path("epoch").asLong(-1);
+  }
+
+  @Override
   public boolean isFullyRecovered() {
     int leader = leader();
     return leader >= 0 && showsFullRecovery(status(leader), nodes.size());

@@ -17,6 +17,11 @@ public record Plan(int rounds, Duration turn, Duration warmup, Duration idle, lo
   public static final int DEFAULT_ROUNDS = 5;
   public static final int QUICK_ROUNDS = 3;
 
+  /** How long each rate of an overload is offered. In a full plan, that is two write timeouts. */
+  public Duration overloadStep() {
+    return turn.multipliedBy(2);
+  }
+
   /** How many keys the large store has. */
   public long largeStoreKeys() {
     return 3 * keys;

@@ -43,6 +43,14 @@ final class EtcdGrpcClientTest {
   }
 
   @Test
+  void lengthOfALargeValueIsAVarint() {
+    ByteBuf message = EtcdGrpcClient.message("key", new byte[100_000]);
+    assertThat(ByteBufUtil.hexDump(message, 0, 14))
+        .isEqualTo("00000186a9" + "0a03" + hex("key") + "12a08d06");
+    assertThat(message.readableBytes()).isEqualTo(100_014);
+  }
+
+  @Test
   void callsWithStatusZeroCount() throws Exception {
     assertThat(load("0").getTotalCount()).isGreaterThanOrEqualTo(4);
   }

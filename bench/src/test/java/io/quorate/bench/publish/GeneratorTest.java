@@ -8,6 +8,7 @@ import io.quorate.bench.SyntheticRun;
 import io.quorate.bench.results.Row;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,9 +32,9 @@ final class GeneratorTest {
 
   @Test
   void pageShowsTheMedianRoundAndOrientsEachRatio() throws IOException {
-    String page =
-        new MarkedText(Files.readString(PublishedFiguresTest.PAGE))
-            .with(Blocks.ofPage(new PublishedRun(json)));
+    Map<String, String> blocks = new HashMap<>(Blocks.ofPage(new PublishedRun(json)));
+    blocks.put(PublishedOverload.BLOCK, "");
+    String page = new MarkedText(Files.readString(PublishedFiguresTest.PAGE)).with(blocks);
 
     assertThat(page)
         .contains(

@@ -2,17 +2,20 @@ package io.quorate.bench.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.overload.OverloadRun;
 import io.quorate.charts.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the performance page, the README and the chart with {@code bench/published/bench.json}.
- * {@code -Dquorate.figures=rewrite} rewrites them instead.
+ * Compares the performance page, the README and the chart with {@code bench/published/bench.json},
+ * and the page's overload with {@code overload.json}. {@code -Dquorate.figures=rewrite} rewrites
+ * them instead.
  */
 final class PublishedFiguresTest {
   static final Path PAGE = Path.of("../docs/performance.md");
@@ -20,16 +23,26 @@ final class PublishedFiguresTest {
 
   private static final Path RUN = Path.of("published/bench.json");
   private static final Path CHART = Path.of("published/ratios.svg");
+  private static final Path OVERLOAD_RUN = Path.of("published/overload.json");
+  private static final Path OVERLOAD_CHART = Path.of("published/overload.svg");
 
   @Test
   void pageReadmeAndChartShowThePublishedRun() throws IOException {
     assertThat(RUN).as("the published run; see docs/measuring.md#publish-the-figures").exists();
     PublishedRun run = new PublishedRun(Json.parse(Files.readAllBytes(RUN)));
-    Map<Path, String> expected =
-        Map.of(
-            PAGE, new MarkedText(Files.readString(PAGE)).with(Blocks.ofPage(run)),
-            README, new MarkedText(Files.readString(README)).with(Blocks.ofReadme(run)),
-            CHART, RatioChart.of(run));
+    Map<Path, String> expected = new HashMap<>();
+    Map<String, String> blocks = new HashMap<>(Blocks.ofPage(run));
+    if (Files.exists(OVERLOAD_RUN)) {
+      PublishedOverload overload =
+          new PublishedOverload(Json.MAPPER.readValue(OVERLOAD_RUN.toFile(), OverloadRun.class));
+      blocks.put(PublishedOverload.BLOCK, overload.block());
+      expected.put(OVERLOAD_CHART, overload.chart());
+    } else {
+      blocks.put(PublishedOverload.BLOCK, "No run has been published.\n");
+    }
+    expected.put(PAGE, new MarkedText(Files.readString(PAGE)).with(blocks));
+    expected.put(README, new MarkedText(Files.readString(README)).with(Blocks.ofReadme(run)));
+    expected.put(CHART, RatioChart.of(run));
 
     for (Map.Entry<Path, String> file : expected.entrySet()) {
       if (System.getProperty("quorate.figures", "").equals("rewrite")) {

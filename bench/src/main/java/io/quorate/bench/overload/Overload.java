@@ -1,0 +1,147 @@
+package io.quorate.bench.overload;
+
+import io.quorate.bench.results.TableText;
+import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Tool;
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.cluster.SharedUplink;
+import io.quorate.loadgen.load.RetryingClients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Offers each system multiples of its capacity, one after the other and without a pause. */
+public final class Overload {
+  static final List<Integer> FACTORS = List.of(1, 2, 10);
+
+  /** From the end of the load until latency is measured again. */
+  private static final Duration RECOVERY = Duration.ofSeconds(5);
+
+  private static final int CAPACITY_CLIENTS = 64;
+  private static final int PROBE_BYTES = 64;
+  private static final Duration PROBE_TIME = Duration.ofSeconds(1);
+  private static final Duration PROBE_LIMIT = Duration.ofMinutes(1);
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  private final Bench bench;
+  private final List<LoadCurve> curves = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+
+  public Overload(Bench bench) {
+    this.bench = bench;
+  }
+
+  public List<LoadCurve> curves() {
+    return List.copyOf(curves);
+  }
+
+  /** Why curves could not be measured. */
+  public List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  /** A failure costs only its own curve. Without etcd, only Quorate is measured. */
+  public void measure(Set<Scenario> scenarios) {
+    List<Store> stores = List.of(Store.values());
+    if (Tool.ETCD.find() == null) {
+      bench.printProgress(Tool.ETCD.missing());
+      stores = List.of(Store.QUORATE);
+    }
+    for (Scenario scenario : scenarios) {
+      for (Store store : stores) {
+        if (bench.context().stop().isRequested()) {
+          return;
+        }
+        String name = store.title() + ", " + scenario.title();
+        bench.printProgress(name);
+        try {
+          curves.add(measure(scenario, store));
+        } catch (CommandException failure) {
+          problems.add(name + ": " + failure.line());
+        }
+      }
+    }
+  }
+
+  private LoadCurve measure(Scenario scenario, Store store) throws CommandException {
+    try (ScratchDirectory data = bench.dataDirectory();
+        SharedUplink uplink = new SharedUplink();
+        LimitedCluster cluster = LimitedCluster.start(bench, store, scenario, data.path(), uplink);
+        RetryingClients writers = cluster.writers(scenario.valueBytes())) {
+      meanLatencyMillis(cluster); // warms up the path of small values
+      writers.keepBusy(CAPACITY_CLIENTS);
+      bench.pause(warmUp(scenario, store));
+      double capacity = rate(writers, bench.plan().turn());
+      if (capacity == 0) {
+        throw CommandException.failed("no write was confirmed: " + writers.failures());
+      }
+      stopAndAwait(writers);
+      double beforeMillis = meanLatencyMillis(cluster);
+
+      List<LoadCurve.Step> steps = new ArrayList<>();
+      for (int factor : FACTORS) {
+        writers.offer(factor * capacity, scenario.maxClients());
+        steps.add(observe(writers, factor));
+      }
+      writers.stop();
+      bench.pause(RECOVERY);
+      double afterMillis = meanLatencyMillis(cluster);
+      return new LoadCurve(
+          scenario.title(),
+          store.title(),
+          capacity,
+          steps,
+          beforeMillis,
+          afterMillis,
+          cluster.hasKeptItsLeader());
+    }
+  }
+
+  /** Compiling takes CPU time, and so lowers the capacity only where CPU time is the limit. */
+  private Duration warmUp(Scenario scenario, Store store) {
+    boolean compiles = store == Store.QUORATE && scenario.isLimitedByCpu();
+    return compiles ? bench.plan().warmup() : bench.plan().turn().dividedBy(2);
+  }
+
+  private LoadCurve.Step observe(RetryingClients writers, int factor) throws CommandException {
+    Map<String, Long> earlier = writers.failures();
+    double served = rate(writers, bench.plan().overloadStep());
+    Map<String, Long> failures = new TreeMap<>(writers.failures());
+    failures.replaceAll((kind, count) -> count - earlier.getOrDefault(kind, 0L));
+    failures.values().removeIf(count -> count == 0);
+    bench.printProgress(
+        "  at " + factor + " times: " + TableText.number(served) + "/s, failures " + failures);
+    return new LoadCurve.Step(factor, served, failures);
+  }
+
+  private double rate(RetryingClients clients, Duration time) throws CommandException {
+    long startNanos = System.nanoTime();
+    long before = clients.succeeded();
+    bench.pause(time);
+    return (clients.succeeded() - before) * 1e9 / (System.nanoTime() - startNanos);
+  }
+
+  /** Includes retries, and lasts until a write is confirmed, so that a stall counts in full. */
+  private double meanLatencyMillis(LimitedCluster cluster) throws CommandException {
+    try (RetryingClients probe = cluster.writers(PROBE_BYTES)) {
+      long startNanos = System.nanoTime();
+      probe.keepBusy(1);
+      bench.pause(PROBE_TIME);
+      bench.await(
+          () -> probe.succeeded() > 0,
+          PROBE_LIMIT,
+          POLL,
+          "a single client's write was not confirmed in " + PROBE_LIMIT.toSeconds() + " s");
+      return (System.nanoTime() - startNanos) / 1e6 / probe.succeeded();
+    }
+  }
+
+  private void stopAndAwait(RetryingClients clients) throws CommandException {
+    clients.stop();
+    bench.await(clients::isIdle, PROBE_LIMIT, POLL, "writes were left without a response");
+  }
+}

@@ -1,0 +1,134 @@
+package io.quorate.bench.peers;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.load.RetryingClients;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls etcd's {@code Put} over gRPC, one call at a time. The first call connects, and the first
+ * one after a disconnect reconnects. All state is confined to the event loop.
+ */
+public final class EtcdGrpcConnection implements RetryingClients.Connection {
+  private static final String NO_RESPONSE = "no response";
+
+  private final EventLoop loop;
+  private final int port;
+  private final LongFunction<String> keys;
+  private final byte[] value;
+  private final Http2Headers headers;
+  private @Nullable Session session;
+
+  /**
+   * @param keys returns the key of each request's number
+   */
+  public EtcdGrpcConnection(EventLoop loop, int port, LongFunction<String> keys, byte[] value) {
+    this.loop = loop;
+    this.port = port;
+    this.keys = keys;
+    this.value = value;
+    this.headers = EtcdGrpcClient.putHeaders(port);
+  }
+
+  @Override
+  public void send(long number, Consumer<@Nullable String> onEnd) {
+    if (session == null || !session.connect.channel().isOpen()) {
+      session = new Session();
+    }
+    session.call(keys.apply(number), onEnd);
+  }
+
+  @Override
+  public void close() {
+    if (session != null) {
+      session.connect.channel().close();
+    }
+  }
+
+  /** One TCP connection. */
+  private final class Session extends Http2EventAdapter {
+    private final Http2ConnectionHandler http2 =
+        new Http2ConnectionHandlerBuilder()
+            .server(false)
+            .validateHeaders(false)
+            .gracefulShutdownTimeoutMillis(0)
+            .frameListener(this)
+            .build();
+    private final ChannelFuture connect =
+        SingleEventLoop.client(loop, http2).connect(LocalCluster.HOST, port);
+
+    /** Invariant: not null exactly while a call is in flight. */
+    private @Nullable Consumer<@Nullable String> callback;
+
+    Session() {
+      connect.channel().closeFuture().addListener(closed -> endLater(NO_RESPONSE));
+    }
+
+    void call(String key, Consumer<@Nullable String> onEnd) {
+      callback = onEnd;
+      // The listener runs before the channel is active, and so before the preface of HTTP/2.
+      connect.addListener(done -> loop.execute(() -> write(key)));
+    }
+
+    private void write(String key) {
+      if (!connect.channel().isActive()) {
+        end(NO_RESPONSE);
+        return;
+      }
+      ChannelHandlerContext context = connect.channel().pipeline().context(http2);
+      int stream = http2.connection().local().incrementAndGetNextStreamId();
+      ByteBuf message = EtcdGrpcClient.message(key, value);
+      http2.encoder().writeHeaders(context, stream, headers, 0, false, context.newPromise());
+      http2.encoder().writeData(context, stream, message, 0, true, context.newPromise());
+      connect.channel().flush();
+    }
+
+    private void endLater(String failure) {
+      loop.execute(() -> end(failure));
+    }
+
+    private void end(@Nullable String failure) {
+      Consumer<@Nullable String> pending = callback;
+      callback = null;
+      if (pending != null) {
+        pending.accept(failure);
+      }
+    }
+
+    @Override
+    public void onHeadersRead(
+        ChannelHandlerContext context, int stream, Http2Headers fields, int padding, boolean end) {
+      if (end) {
+        String status = String.valueOf(fields.get(EtcdGrpcClient.STATUS));
+        end(status.equals(EtcdGrpcClient.SUCCESS) ? null : "gRPC status " + status);
+      }
+    }
+
+    @Override
+    public void onHeadersRead(
+        ChannelHandlerContext context,
+        int stream,
+        Http2Headers fields,
+        int dependency,
+        short weight,
+        boolean exclusive,
+        int padding,
+        boolean end) {
+      onHeadersRead(context, stream, fields, padding, end);
+    }
+
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int stream, long code) {
+      context.close();
+    }
+  }
+}
