@@ -43,6 +43,10 @@ final class LeaderReports {
   private static final String CATCHING_UP_REMEDY =
       "that node makes progress; if this lasts, reduce the load, or check its network and disk";
 
+  /** Load alone can saturate a sound disk, and removing its node would not help. */
+  private static final String SLOW_DISK_REMEDY =
+      "reduce the load; if the disk stays slow, check it and what else uses it";
+
   private final long startNanos = System.nanoTime();
   private final NodeDriver driver;
   private final Identity identity;
@@ -113,7 +117,7 @@ final class LeaderReports {
       if (problem != null) {
         problems.add(unavailable(link, problem));
       } else if (leader.targets().diskSpeed(follower).isSlow()) {
-        problems.add(unavailable(link, "has a slow disk"));
+        problems.add(unavailable(link, "has a slow disk").withRemedy(SLOW_DISK_REMEDY));
       } else if (view.state() != FollowerState.STREAMING && !view.learner()) {
         HealthProblem behind = unavailable(link, "has not caught up");
         problems.add(view.progressing() ? behind.withRemedy(CATCHING_UP_REMEDY) : behind);

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Offers three healthy nodes 1, 2 and 10 times the writes that they can serve. Load alone must not
- * change the leader, lose a write or a lock, refuse a write that can wait, or make the leader blame
- * a follower. The rates are only printed: {@code quorate bench --overload} measures them.
+ * change the leader, lose a write or a lock, refuse a write that can wait, or make the leader
+ * advise to repair or remove a follower. The rates are only printed: {@code quorate bench
+ * --overload} measures them.
  */
 @Isolated("takes all the CPU time that it can get")
 final class OverloadIT {
@@ -45,7 +46,7 @@ final class OverloadIT {
    */
   private static final Duration MAX_BACKLOG = Duration.ofSeconds(15);
 
-  private static final HealthProblem.Kind BLAME = HealthProblem.Kind.FOLLOWER_UNAVAILABLE;
+  private static final String REPAIR_OR_REMOVE = HealthProblem.Kind.FOLLOWER_UNAVAILABLE.remedy();
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -136,7 +137,7 @@ final class OverloadIT {
     long before = writers.succeeded();
     while (System.nanoTime() - startNanos < time.toNanos()) {
       for (JsonNode problem : leader.client().status().path("health")) {
-        if (problem.path("kind").asText().equals(BLAME.label())) {
+        if (blamesFollower(problem.path("remedy").asText())) {
           blamed.add(problem.path("detail").asText().replaceAll("[0-9]+", "N"));
         }
       }
@@ -145,8 +146,8 @@ final class OverloadIT {
     return (writers.succeeded() - before) * 1e9 / (System.nanoTime() - startNanos);
   }
 
-  private boolean blamesFollower(String logLine) {
-    return logLine.contains(BLAME.remedy());
+  private boolean blamesFollower(String text) {
+    return text.contains(REPAIR_OR_REMOVE);
   }
 
   private void assertServesWithAllWrites(Cluster cluster) {
