@@ -24,7 +24,7 @@ public final class SeedRun implements LongFunction<@Nullable String>, SeedVarian
 
   static @Nullable String run(long seed, List<Scenario> scenarios) {
     try {
-      scenarios.forEach(scenario -> new Simulation(seed, scenario, new EventCounts(), false).run());
+      scenarios.forEach(scenario -> Simulation.run(seed, scenario, new EventCounts(), false));
       return null;
     } catch (InvariantViolation violation) {
       return violation.invariant().name();

@@ -18,6 +18,7 @@ import io.quorate.core.sim.checks.phases.Flood;
 import io.quorate.core.sim.checks.phases.LaggingQuorum;
 import io.quorate.core.sim.checks.phases.Liveness;
 import io.quorate.core.sim.checks.phases.Outage;
+import io.quorate.core.sim.checks.phases.Overload;
 import io.quorate.core.sim.checks.phases.SlowParts;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.sim.clients.Clients;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * a calm phase until all nodes have caught up, and mostly a last phase. That is an {@link Outage},
  * a check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}; in a swarm, a {@link
  * ChangeUnderLoad}, a {@link DegradedNode} or a {@link Flood}. The invariants that an event affects
- * are checked after that event, and all of them at the end.
+ * are checked after that event, and all of them at the end. An {@link Overload} has none of these phases.
  */
 final class Simulation {
 
@@ -71,8 +72,8 @@ final class Simulation {
   private final Faults faults;
   private final WatchCheck watches;
 
-  Simulation(long seed, Scenario scenario, EventCounts events, boolean traced) {
-    this.world = new SimWorld(seed, scenario, events, traced);
+  private Simulation(SimWorld world) {
+    this.world = world;
     this.clients = new Clients(world);
     this.watches = new WatchCheck(world);
     this.operator = new Operator(world);
@@ -86,7 +87,17 @@ final class Simulation {
    * @return the number of events
    * @throws InvariantViolation if an invariant is violated
    */
-  long run() {
+  static long run(long seed, Scenario scenario, EventCounts events, boolean traced) {
+    var world = new SimWorld(seed, scenario, events, traced);
+    if (world.load == null) {
+      new Simulation(world).runWithFaults();
+    } else {
+      new Overload(world, world.load).run();
+    }
+    return world.timeline.eventsRun();
+  }
+
+  private void runWithFaults() {
     ComparisonCheck comparisons = new ComparisonCheck(world);
     if (world.scenario.checksRules()) {
       world.timeline.afterEachEvent(comparisons::afterEvent);
@@ -107,7 +118,6 @@ final class Simulation {
     }
     world.oracle.serial.onRunEnded();
     comparisons.onRunEnded();
-    return world.timeline.eventsRun();
   }
 
   private void runLastPhase(long quietNanos) {

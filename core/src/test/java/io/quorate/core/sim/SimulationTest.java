@@ -35,6 +35,9 @@ final class SimulationTest {
    */
   private static final long BROAD_SEEDS = 50;
 
+  /** By default, so many seeds have an overloaded cluster. */
+  private static final long OVERLOAD_SEEDS = 50;
+
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
 
@@ -58,7 +61,7 @@ final class SimulationTest {
           .forEach(seed -> run(seed, Scenario.BROAD));
       assertThat(failures).isEmpty();
       runSeedsOfMissingEvents();
-      assertThat(total.missing()).as("never happened").isEmpty();
+      assertThat(missingEventsOfFaults()).as("never happened").isEmpty();
       if (seeds >= SEEDS) {
         assertThat(total.missingReactions()).as("never part of a reaction").isEmpty();
       }
@@ -68,8 +71,20 @@ final class SimulationTest {
   }
 
   @Test
+  void loadAloneOnlySlowsDown() {
+    Long only = Long.getLong("quorate.seed");
+    long first = only == null ? Long.getLong("quorate.firstSeed", 1) : only;
+    long seeds = only == null ? Long.getLong("quorate.seeds", OVERLOAD_SEEDS) : 1;
+    LongStream.range(first, first + seeds).parallel().forEach(seed -> run(seed, Scenario.OVERLOAD));
+    assertThat(failures).isEmpty();
+    if (seeds >= OVERLOAD_SEEDS) {
+      assertThat(total.missing()).as("never happened").doesNotContainAnyElementsOf(SimEvent.OF_OVERLOAD);
+    }
+  }
+
+  @Test
   void seedRepeatsExactly() {
-    for (Scenario scenario : Scenario.OF_EACH_SEED) {
+    for (Scenario scenario : List.of(Scenario.SWARM, Scenario.BROAD, Scenario.OVERLOAD)) {
       assertThat(run(1, scenario).table()).isEqualTo(run(1, scenario).table());
     }
   }
@@ -78,11 +93,15 @@ final class SimulationTest {
     return Stream.of(failure.getStackTrace()).limit(3).toList();
   }
 
+  private List<SimEvent> missingEventsOfFaults() {
+    return total.missing().stream().filter(event -> !SimEvent.OF_OVERLOAD.contains(event)).toList();
+  }
+
   /** Runs one more seed for each kind of event that is too rare to have occurred so far. */
   private void runSeedsOfMissingEvents() throws IOException {
     List<String> names = Stream.of(SimEvent.values()).map(SimEvent::name).toList();
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
-    for (SimEvent event : total.missing()) {
+    for (SimEvent event : missingEventsOfFaults()) {
       if (total.of(event) > 0) {
         continue; // the seed of an earlier event had it, too
       }
@@ -104,7 +123,7 @@ final class SimulationTest {
     EventCounts counts = new EventCounts();
     long events = MIN_EVENTS;
     try {
-      events = new Simulation(seed, scenario, counts, Boolean.getBoolean("quorate.trace")).run();
+      events = Simulation.run(seed, scenario, counts, Boolean.getBoolean("quorate.trace"));
     } catch (RuntimeException | AssertionError failure) {
       failures.add(
           failure
@@ -112,7 +131,8 @@ final class SimulationTest {
               + origin(failure)
               + " in "
               + scenario
-              + " (again: ./mvnw -pl core test -Dtest=SimulationTest#promisesHoldInEverySeed"
+              + " (again: ./mvnw -pl core test -Dtest=SimulationTest#"
+              + (scenario == Scenario.OVERLOAD ? "loadAloneOnlySlowsDown" : "promisesHoldInEverySeed")
               + " -Dquorate.trace=true -Dquorate.seed="
               + seed
               + ")");

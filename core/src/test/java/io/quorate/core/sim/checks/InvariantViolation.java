@@ -233,6 +233,16 @@ public final class InvariantViolation extends AssertionError {
     FLOOD_IS_BOUNDED,
     /** A request that would succeed with a node dead succeeds while that node is degraded. */
     NO_WORSE_THAN_DEAD,
+    /** Load alone does not end a leadership. */
+    LOAD_KEEPS_LEADER,
+    /** Under any load, renewals are confirmed within the default timeout, and their lock stays. */
+    LOAD_KEEPS_LOCK,
+    /** Below the limits, load fails no write that could be confirmed well within its timeout. */
+    LOAD_FAILS_NO_TIMELY_WRITE,
+    /** Default writes succeed beside any load of smaller quorums or short timeouts. */
+    DEFAULT_WRITES_FIRST,
+    /** The clients that overload a cluster still get a part of its capacity. */
+    LOAD_IS_SERVED,
     /** A leader that too few follow does not end a pre-vote. */
     UNHEARD_LEADER_YIELDS
   }

@@ -75,11 +75,7 @@ public final class Clients {
   }
 
   public ClientRequest send(SimNode node, Change change, int quorum, int zones, long timeoutNanos) {
-    long deadlineNanos = node.nowNanos() + timeoutNanos;
-    var request = new ClientRequest(world, node, List.of(change), null, quorum, deadlineNanos);
-    request.zones = zones;
-    node.run(() -> send(node, request));
-    return request;
+    return send(node, List.of(change), null, quorum, zones, timeoutNanos);
   }
 
   /**
@@ -93,21 +89,22 @@ public final class Clients {
         changes.stream().anyMatch(change -> change.value() == null)
             ? world.transactionClients.drawId(requests, node.node().clusterMillis(node.nowNanos()))
             : null;
-    return sendWithLongTimeout(node, changes, idempotency, quorum, zones);
+    return send(node, changes, idempotency, quorum, zones, Plan.LONG_TIMEOUT_NANOS);
   }
 
   /** Retries a request that has an idempotency key, outside the random workload. */
   public void retryWithLongTimeout(SimNode node, ClientRequest first) {
-    sendWithLongTimeout(node, first.changes, first.idempotency, first.required, first.zones);
+    send(node, first.changes, first.idempotency, first.required, first.zones, Plan.LONG_TIMEOUT_NANOS);
   }
 
-  private ClientRequest sendWithLongTimeout(
+  ClientRequest send(
       SimNode node,
       List<Change> changes,
       WriteRequest.@Nullable Idempotency idempotency,
       int quorum,
-      int zones) {
-    long deadlineNanos = node.nowNanos() + Plan.LONG_TIMEOUT_NANOS;
+      int zones,
+      long timeoutNanos) {
+    long deadlineNanos = node.nowNanos() + timeoutNanos;
     var request = new ClientRequest(world, node, changes, idempotency, quorum, deadlineNanos);
     request.zones = zones;
     node.run(() -> send(node, request));
@@ -145,9 +142,13 @@ public final class Clients {
 
   /** The requests whose client still waits for the response of a running process. */
   public List<ClientRequest> outstandingRequests() {
+    forgetEndedRequests();
+    return List.copyOf(outstanding);
+  }
+
+  void forgetEndedRequests() {
     outstanding.removeIf(
         request -> request.isDone() || request.hungUp || !request.isProcessAlive());
-    return List.copyOf(outstanding);
   }
 
   private void next() {

@@ -162,6 +162,52 @@ public record Plan(
         /* changesMinimum= */ random.nextInt(3) == 0);
   }
 
+  /** A cluster without faults, whose timers and limits are in the proportions of the defaults. */
+  static Plan drawForOverload(LoadPlan load, SplittableRandom random) {
+    long paceBytes = load.capacity().paceBytes();
+    boolean automatic = load.durable() && random.nextInt(3) > 0;
+    LeaderLimits limits =
+        new TestLimits()
+            .backlogBytes(paceBytes * random.nextInt(4, 32))
+            .waitingWrites(random.nextInt(4) == 0 ? load.connections() * 3 / 2 : 65_536)
+            .pendingBytes(paceBytes * random.nextInt(6, 20))
+            .overdueWrites(10_000)
+            .window(16_384, paceBytes * random.nextInt(2, 16))
+            .chunkBytes(512 << 10)
+            .receipts(100_000, LONG_TIMEOUT_NANOS / MILLI)
+            .linkTimeoutNanos(LINK_TIMEOUT_NANOS)
+            .heartbeatNanos(2 * TICK_NANOS, LINK_TIMEOUT_NANOS / 4)
+            .make();
+    return new Plan(
+        load.followers(),
+        load.durable(),
+        /* initialMinimum= */ 1,
+        /* keys= */ 8,
+        /* startQuorum= */ load.followers(),
+        limits,
+        /* persistNanos= */ 200 * MICRO,
+        /* readLeaseNanos= */ LINK_TIMEOUT_NANOS,
+        /* maxInjectedDelayNanos= */ 0,
+        /* stormEvents= */ 0,
+        /* stormNanos= */ 0,
+        /* writeEveryNanos= */ 0,
+        /* faultEveryNanos= */ 0,
+        /* dropRate= */ 0,
+        /* duplicateRate= */ 0,
+        /* slowRate= */ 0,
+        /* leaderRestarts= */ false,
+        /* forcedPromotions= */ false,
+        /* wipes= */ false,
+        /* spares= */ 0,
+        load.defaultQuorum(),
+        new AvailabilitySettings(
+            automatic,
+            /* automaticDefault= */ false,
+            /* raiseAfterNanos= */ 5 * LINK_TIMEOUT_NANOS,
+            /* shortReadLeaseNanos= */ LINK_TIMEOUT_NANOS / 4),
+        /* changesMinimum= */ false);
+  }
+
   /**
    * With long snapshots, many chunks are sent while a small backlog turns over, and tombstones must
    * be dropped early.

@@ -19,9 +19,12 @@ public enum Scenario {
    * A few kinds of fault at a high rate, as in swarm testing, and {@link Reactions}. Writes are
    * fewer, so that they do not soon replace what a fault has left behind.
    */
-  SWARM;
+  SWARM,
 
-  /** What a seed runs, in this order. */
+  /** No fault, but machines of limited {@link Capacity}, and as much load as that or more. */
+  OVERLOAD;
+
+  /** The clusters with faults that a seed runs, in this order. */
   public static final List<Scenario> OF_EACH_SEED = List.of(SWARM, BROAD);
 
   public boolean isSwarm() {

@@ -13,6 +13,7 @@ import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,6 +43,10 @@ public final class SimDisk implements Disk {
   /** The log after {@link #before}. */
   private final List<Consumer<Replay>> records = new ArrayList<>();
 
+  /** The size of each record that is not persisted, oldest first. */
+  private final ArrayDeque<Long> unpersistedSizes = new ArrayDeque<>();
+
+  private long unpersistedBytes;
   private long before;
   private long persisted;
 
@@ -99,6 +104,9 @@ public final class SimDisk implements Disk {
 
   @Override
   public long freeBytes() {
+    if (world.load != null && unpersistedBytes >= 2 * world.load.capacity().diskStepBytes()) {
+      return 0;
+    }
     return Math.min(freeBytes, busyBytes);
   }
 
@@ -168,6 +176,8 @@ public final class SimDisk implements Disk {
       records.subList((int) (survives - before), records.size()).clear();
     }
     persist(survives);
+    unpersistedSizes.clear();
+    unpersistedBytes = 0;
   }
 
   /** Replays all that is stored into the state of a new process. */
@@ -265,7 +275,13 @@ public final class SimDisk implements Disk {
   }
 
   private void append(Consumer<Replay> record) {
+    append(record, 0);
+  }
+
+  private void append(Consumer<Replay> record, long bytes) {
     records.add(record);
+    unpersistedSizes.add(bytes);
+    unpersistedBytes += bytes;
     if (!fsyncRunning) {
       fsyncRunning = true;
       later(node.random.nextLong(100 * Plan.MICRO), this::fsync);
@@ -293,8 +309,26 @@ public final class SimDisk implements Disk {
   }
 
   private void fsync() {
+    if (world.load != null) {
+      fsyncStep(world.load.capacity());
+      return;
+    }
     long through = position();
     later(drawFsyncNanos(), () -> onFsyncDone(through));
+  }
+
+  /** A disk of limited bandwidth persists a long queue in steps, as the log does. */
+  private void fsyncStep(Capacity capacity) {
+    long bytes = 0;
+    int count = 0;
+    Iterator<Long> sizes = unpersistedSizes.iterator();
+    while (sizes.hasNext() && bytes < capacity.diskStepBytes()) {
+      bytes += sizes.next();
+      count++;
+    }
+    long through = persisted + count;
+    long writeNanos = bytes * Plan.LINK_TIMEOUT_NANOS / capacity.diskBytes();
+    later(writeNanos + drawFsyncNanos(), () -> onFsyncDone(through));
   }
 
   private long drawFsyncNanos() {
@@ -328,6 +362,7 @@ public final class SimDisk implements Disk {
     while (persisted < through) {
       records.get((int) (persisted - before)).accept(toShadow);
       persisted++;
+      unpersistedBytes -= unpersistedSizes.remove();
       world.tell(observer -> observer.onPersisted(node, this));
     }
     publish();
@@ -335,12 +370,12 @@ public final class SimDisk implements Disk {
 
   @Override
   public void stored(Mutation mutation) {
-    append(replay -> replay.stored(mutation));
+    append(replay -> replay.stored(mutation), mutation.sizeBytes());
   }
 
   @Override
   public void storedBatch(List<Mutation> write) {
-    append(replay -> replay.storedBatch(write));
+    append(replay -> replay.storedBatch(write), Mutation.sizeBytes(write));
   }
 
   @Override
@@ -365,7 +400,7 @@ public final class SimDisk implements Disk {
 
   @Override
   public void snapshotMutation(Mutation mutation) {
-    append(replay -> replay.snapshotMutation(mutation));
+    append(replay -> replay.snapshotMutation(mutation), mutation.sizeBytes());
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.quorate.core.sim.world;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** Events that must occur at least once in a test run. Each is observed from outside the core. */
 public enum SimEvent {
   DROPPED("message dropped"),
@@ -159,6 +162,14 @@ public enum SimEvent {
   SNAPSHOT_RESTARTED("snapshot restarted because the backlog had lost it"),
   TOMBSTONE_COLLECTED("tombstone collected by a follower"),
   TOMBSTONE_DROPPED_EARLY("tombstone dropped before all followers had passed it"),
+  UPLINK_OVERLOADED("load filled the leader's uplink"),
+  DISKS_OVERLOADED("load took the bandwidth of all disks"),
+  READ_OVER_SHARED_UPLINK("large read shared the uplink with replication"),
+  RESTARTED_UNDER_LOAD("needed follower restarted during a bulk load"),
+  RETRIED_UNDER_LOAD("write retried under load"),
+  CONFIRMED_LATE_UNDER_LOAD("write under load confirmed after more than the default timeout"),
+  REFUSED_AT_LIMIT_UNDER_LOAD("write under load refused at a limit"),
+  FAILED_BEYOND_CAPACITY("write failed behind more than its timeout allows"),
   WINDOW_FULL("window full"),
   REFUSED_NOT_LEADING("write refused: not leading"),
   REFUSED_IMPOSSIBLE_QUORUM("write refused: impossible quorum"),
@@ -176,6 +187,9 @@ public enum SimEvent {
   CONFIRMED_READ("confirmed read"),
   LOCAL_READ("local read of a caught-up follower"),
   LOCAL_READ_REFUSED("local read of a follower that is not caught up");
+
+  /** The events that only {@link Scenario#OVERLOAD} has. */
+  public static final Set<SimEvent> OF_OVERLOAD = Set.copyOf(EnumSet.range(UPLINK_OVERLOADED, FAILED_BEYOND_CAPACITY));
 
   private final String text;
 

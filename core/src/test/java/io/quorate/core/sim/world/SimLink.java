@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's link to another node. The link delays each write by a random injected delay, sends
  * all due writes as one batch, allows several requests in flight, and fails each after the link
- * timeout.
+ * timeout. Between machines of limited bandwidth, its {@link LinkConnections} decide when a batch
+ * leaves and when a request fails.
  */
 public final class SimLink {
 
@@ -65,6 +66,10 @@ public final class SimLink {
   private final SimWorld world;
   private final SimNode target;
   private final int peer;
+
+  /** Null if bandwidth is unlimited. */
+  private final @Nullable LinkConnections connections;
+
   private final List<Delayed> delayed = new ArrayList<>();
 
   /** Sent in this session and not acknowledged: version to bytes. */
@@ -109,11 +114,27 @@ public final class SimLink {
     this.world = world;
     this.target = target;
     this.peer = peer;
+    this.connections =
+        world.load == null
+            ? null
+            : new LinkConnections(owner, target, world.load.capacity(), this::onTransferProgress);
+  }
+
+  private void onTransferProgress() {
+    runOnOwner(() -> owner.node().peers().onTransferProgress(peer, owner.nowNanos()));
+  }
+
+  /** Closes the link's connections. The next request opens a new one. */
+  void disconnect() {
+    if (connections != null) {
+      connections.closeAll();
+    }
   }
 
   /** Closes the link; late replies are ignored. */
   void close() {
     closed = true;
+    disconnect();
     delayed.clear();
   }
 
@@ -122,6 +143,9 @@ public final class SimLink {
       throw new InvariantViolation(Invariant.OUTBOX, "session " + newSession + " after " + session);
     }
     session = newSession;
+    if (connections != null) {
+      connections.abortTransfers();
+    }
     delayed.clear();
     unacknowledged.clear();
     chunksInFlight.clear();
@@ -323,14 +347,19 @@ public final class SimLink {
   }
 
   private void sendDue() {
+    if (connections != null && !connections.takesBatch()) {
+      return;
+    }
+    long freeBytes = connections == null ? Long.MAX_VALUE : LinkConnections.MAX_BATCH_BYTES;
     ProcessIdentity receiver = process;
     Leader leader = Cores.leaderOrNull(owner.node());
     List<Mutation> batch = new ArrayList<>();
     Iterator<Delayed> each = delayed.iterator();
-    while (each.hasNext()) {
+    while (each.hasNext() && freeBytes > 0) {
       Delayed next = each.next();
       if (next.dueNanos() <= world.timeline.nowNanos()) {
         batch.addAll(next.write());
+        freeBytes -= Mutation.sizeBytes(next.write());
         each.remove();
       }
     }
@@ -469,6 +498,8 @@ public final class SimLink {
     boolean isControlRequest = request.equals(controlRequest);
     PeerRequest sent = PeerRequest.of(owner, target, message);
     world.tell(observer -> observer.onRequestSent(sent));
+    LinkConnections.Exchange exchange =
+        connections == null ? null : connections.newExchange(message, () -> fail(request));
     Consumer<T> respond =
         value -> {
           checkReply.accept(value);
@@ -490,7 +521,18 @@ public final class SimLink {
                   deliver(request, sent, from, value, onReply);
                 }
               };
-          world.network.send(target.index, owner.index, () -> runOnOwner(arrives));
+          if (exchange == null) {
+            world.network.send(target.index, owner.index, () -> runOnOwner(arrives));
+          } else {
+            exchange.respond(
+                value,
+                () -> {
+                  runOnOwner(arrives);
+                  if (!delayed.isEmpty()) {
+                    runOnOwner(this::sendDue);
+                  }
+                });
+          }
         };
     Runnable refuse = () -> world.network.send(target.index, owner.index, () -> fail(request));
     Runnable handle =
@@ -515,7 +557,9 @@ public final class SimLink {
           world.network.send(owner.index, target.index, arrives);
           world.timeline.after(Plan.LINK_TIMEOUT_NANOS, () -> fail(request));
         };
-    if (request.hasWrites) {
+    if (exchange != null) {
+      exchange.send(arrives);
+    } else if (request.hasWrites) {
       sendOverNarrowLink(request, transmission);
     } else {
       transmission.run();

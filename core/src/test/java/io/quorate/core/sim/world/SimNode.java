@@ -45,6 +45,9 @@ public final class SimNode implements Outbox {
 
   private static final int RECEIPT_CHECK_INTERVAL_TICKS = 16;
 
+  /** That check reads the whole backlog, which holds megabytes in an overloaded cluster. */
+  private static final int LIMIT_CHECK_INTERVAL_TICKS_UNDER_LOAD = 64;
+
   private static final List<String> URLS =
       IntStream.range(0, Long.SIZE).mapToObj(index -> "sim://n" + index).toList();
 
@@ -55,6 +58,7 @@ public final class SimNode implements Outbox {
   private final long startOfClockNanos;
   public final SimWallClock wall;
   private final Mailbox mailbox = new Mailbox();
+  private final @Nullable Uplink uplink;
 
   /**
    * Requests to this node that have no version yet or, with an idempotency key, no response; oldest
@@ -129,6 +133,7 @@ public final class SimNode implements Outbox {
     this.rate = 1 + (random.nextBoolean() ? off : -off) * Plan.MAX_DRIFT;
     this.startOfClockNanos = random.nextLong(1_000_000 * Plan.MILLI);
     this.wall = new SimWallClock(world, world.randomFor("clock of " + this));
+    this.uplink = world.load == null ? null : new Uplink(world.timeline, world.load.capacity());
     world.timeline.after(1 + random.nextLong(Plan.TICK_NANOS), this::tick);
   }
 
@@ -181,6 +186,11 @@ public final class SimNode implements Outbox {
 
   public @Nullable SimDisk disk() {
     return disk;
+  }
+
+  /** Only the machines of an overloaded cluster have one. */
+  public Uplink uplink() {
+    return Objects.requireNonNull(uplink);
   }
 
   public Mailbox mailbox() {
@@ -382,6 +392,7 @@ public final class SimNode implements Outbox {
       node = null;
       readLeaseSinceNanos = null;
       leaderContactSinceNanos = null;
+      links.forEach(SimLink::disconnect);
       links = List.of();
       pendingRequests.clear();
       clusterChanges = 0;
@@ -487,7 +498,9 @@ public final class SimNode implements Outbox {
           leaderContactSinceNanos =
               since(
                   node().hasLiveLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
-          LimitCheck.check(world, this, links);
+          if (world.load == null || ticks % LIMIT_CHECK_INTERVAL_TICKS_UNDER_LOAD == 0) {
+            LimitCheck.check(world, this, links);
+          }
           world.oracle.readLeases.check(this);
         },
         () -> world.tell(observer -> observer.onTick(this)));
@@ -563,6 +576,11 @@ public final class SimNode implements Outbox {
     world.oracle.observeLeadership(this);
     world.trace(() -> this + ": session " + session + " with " + links.get(follower));
     links.get(follower).openSession(session);
+  }
+
+  @Override
+  public void disconnect(int follower) {
+    links.get(follower).disconnect();
   }
 
   @Override

@@ -24,6 +24,10 @@ public final class SimWorld {
   public final Scenario scenario;
   public final Plan plan;
   public final ZonePlan zones;
+
+  /** Null unless the scenario is {@link Scenario#OVERLOAD}, the only one that limits bandwidth. */
+  public final @Nullable LoadPlan load;
+
   public final Timeline timeline = new Timeline();
   public final EventCounts events;
   public final SimNetwork network;
@@ -50,7 +54,12 @@ public final class SimWorld {
   public SimWorld(long seed, Scenario scenario, EventCounts tally, boolean traced) {
     this.seed = SeedVariants.original(seed);
     this.scenario = scenario;
-    if (scenario.isSwarm()) {
+    this.load = scenario == Scenario.OVERLOAD ? LoadPlan.draw(randomFor("load plan")) : null;
+    if (load != null) {
+      this.plan = Plan.drawForOverload(load, randomFor("plan"));
+      this.zones = load.zonePlan();
+      this.priorReadLeaseNanos = plan.durable() ? plan.readLeaseNanos() : 0;
+    } else if (scenario.isSwarm()) {
       this.plan = Plan.drawForSwarm(randomFor("plan"));
       this.zones = ZonePlan.drawForSwarm(plan, randomFor("zones"));
       this.priorReadLeaseNanos =
@@ -77,6 +86,9 @@ public final class SimWorld {
     trace(scenario::toString);
     trace(plan::toString);
     trace(zones::toString);
+    if (load != null) {
+      trace(load::toString);
+    }
     for (int index = 0; index < plan.totalNodes(); index++) {
       nodes.add(new SimNode(this, index));
     }
