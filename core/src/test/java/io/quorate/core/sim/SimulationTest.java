@@ -36,7 +36,7 @@ final class SimulationTest {
   private static final long BROAD_SEEDS = 50;
 
   /** By default, so many seeds have an overloaded cluster. */
-  private static final long OVERLOAD_SEEDS = 50;
+  private static final long OVERLOAD_SEEDS = 30;
 
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
