@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * a calm phase until all nodes have caught up, and mostly a last phase. That is an {@link Outage},
  * a check of {@link Liveness}, a {@link LaggingQuorum} or {@link SlowParts}; in a swarm, a {@link
  * ChangeUnderLoad}, a {@link DegradedNode} or a {@link Flood}. The invariants that an event affects
- * are checked after that event, and all of them at the end. An {@link Overload} has none of these phases.
+ * are checked after that event, and all of them at the end. An {@link Overload} has none of these
+ * phases.
  */
 final class Simulation {
 

@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.sim.mutants.DamageMutants;
+import io.quorate.core.sim.mutants.OverloadMutants;
 import io.quorate.core.sim.mutants.RuleMutants;
 import io.quorate.core.sim.world.EventCounts;
 import io.quorate.core.sim.world.Scenario;
@@ -78,7 +79,9 @@ final class SimulationTest {
     LongStream.range(first, first + seeds).parallel().forEach(seed -> run(seed, Scenario.OVERLOAD));
     assertThat(failures).isEmpty();
     if (seeds >= OVERLOAD_SEEDS) {
-      assertThat(total.missing()).as("never happened").doesNotContainAnyElementsOf(SimEvent.OF_OVERLOAD);
+      assertThat(total.missing())
+          .as("never happened")
+          .doesNotContainAnyElementsOf(SimEvent.OF_OVERLOAD);
     }
   }
 
@@ -132,7 +135,9 @@ final class SimulationTest {
               + " in "
               + scenario
               + " (again: ./mvnw -pl core test -Dtest=SimulationTest#"
-              + (scenario == Scenario.OVERLOAD ? "loadAloneOnlySlowsDown" : "promisesHoldInEverySeed")
+              + (scenario == Scenario.OVERLOAD
+                  ? "loadAloneOnlySlowsDown"
+                  : "promisesHoldInEverySeed")
               + " -Dquorate.trace=true -Dquorate.seed="
               + seed
               + ")");
@@ -157,10 +162,21 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
+  void mutantsAreCaughtUnderOverload() throws IOException {
+    overloadMutants().assertSelectedAreCaught();
+  }
+
+  @Test
   void allMutantsApplyToTheSources() throws IOException {
     mutants().assertAllApply();
-
+    overloadMutants().assertAllApply();
     ruleMutants().assertAllApply();
+  }
+
+  private static MutantSuite overloadMutants() throws IOException {
+    return new MutantSuite(
+        "core", "overload-mutants.txt", new OverloadSeedRun(), OverloadMutants.all());
   }
 
   private static MutantSuite ruleMutants() throws IOException {

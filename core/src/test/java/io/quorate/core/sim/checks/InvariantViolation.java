@@ -223,13 +223,13 @@ public final class InvariantViolation extends AssertionError {
     NO_FALSE_ROLLBACK,
     /** A leader counts its own pause as an outage. */
     PAUSE_IS_AN_OUTAGE,
-    /** The revocation of a lock needs no lost follower, and passes back pressure. */
+    /** The revocation of a lock needs no lost follower. */
     REVOCATION_IS_ADMITTED,
     /** A membership change holds writes only briefly, whatever becomes of its node and request. */
     HOLD_ENDS,
     /** A running voter is removed only once the others have its writes in a second zone. */
     REMOVAL_LEAVES_ZONES,
-    /** A leader admits few writes of a client that does not wait for the followers. */
+    /** A leader puts few writes on links that carry none, except renewals and releases. */
     FLOOD_IS_BOUNDED,
     /** A request that would succeed with a node dead succeeds while that node is degraded. */
     NO_WORSE_THAN_DEAD,

@@ -220,14 +220,15 @@ public final class LoadCheck implements Observer {
     Arrival arrival = Objects.requireNonNull(waiting.get(request));
     Sender sender = Sender.of(request, world);
     String description =
-        String.format(Locale.ROOT,
-        "%s of the %s had %d ms of writes ahead and a timeout of %d ms, and after %d ms %s",
-                request,
-                sender,
-                capacity.nanosFor(arrival.aheadBytes()) / Plan.MILLI,
-                arrival.timeoutNanos() / Plan.MILLI,
-                (nowNanos() - request.sentNanos) / Plan.MILLI,
-                failure);
+        String.format(
+            Locale.ROOT,
+            "%s of the %s had %d ms of writes ahead and a timeout of %d ms, and after %d ms %s",
+            request,
+            sender,
+            capacity.nanosFor(arrival.aheadBytes()) / Plan.MILLI,
+            arrival.timeoutNanos() / Plan.MILLI,
+            (nowNanos() - request.sentNanos) / Plan.MILLI,
+            failure);
     world.trace(() -> description);
     boolean hasShare = sender == Sender.BULK_WRITER && plan.hasSmallerQuorum();
     long neededNanos = capacity.nanosFor(arrival.aheadBytes()) * (hasShare ? SHARE_DIVISOR : 1);

@@ -94,7 +94,13 @@ public final class Clients {
 
   /** Retries a request that has an idempotency key, outside the random workload. */
   public void retryWithLongTimeout(SimNode node, ClientRequest first) {
-    send(node, first.changes, first.idempotency, first.required, first.zones, Plan.LONG_TIMEOUT_NANOS);
+    send(
+        node,
+        first.changes,
+        first.idempotency,
+        first.required,
+        first.zones,
+        Plan.LONG_TIMEOUT_NANOS);
   }
 
   ClientRequest send(

@@ -189,7 +189,8 @@ public enum SimEvent {
   LOCAL_READ_REFUSED("local read of a follower that is not caught up");
 
   /** The events that only {@link Scenario#OVERLOAD} has. */
-  public static final Set<SimEvent> OF_OVERLOAD = Set.copyOf(EnumSet.range(UPLINK_OVERLOADED, FAILED_BEYOND_CAPACITY));
+  public static final Set<SimEvent> OF_OVERLOAD =
+      Set.copyOf(EnumSet.range(UPLINK_OVERLOADED, FAILED_BEYOND_CAPACITY));
 
   private final String text;
 

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 /**
  * The last phase of some swarms: links stop carrying writes, and one client goes on sending without
  * waiting for them. The leader must admit only a bounded amount of that client's writes, whichever
- * quorum, zones and timeout it has chosen, and must still admit a renewal.
+ * quorum, zones and timeout it has chosen, and must still admit a renewal and a release.
  */
 public final class Flood {
 
@@ -76,7 +76,7 @@ public final class Flood {
     } else if (followers.size() > needed && random.nextInt(4) == 0) {
       floodBeyondDefault(followers.subList(0, 1), followers.size(), 1);
     } else if (defaultQuorum > 0) {
-      floodUnpaced();
+      floodAllLinks();
     }
   }
 
@@ -86,13 +86,13 @@ public final class Flood {
     return all;
   }
 
-  /** Default writes would queue behind these on every link. */
-  private void floodUnpaced() {
+  /** Renewals would queue behind these on every link. */
+  private void floodAllLinks() {
     ClientRequest lock = sendDefault(put(LOCK, 0, LOCK_TTL_MILLIS));
     world.timeline.runFor(Plan.LINK_TIMEOUT_NANOS);
     stall(followers, 3 * Plan.TICK_NANOS);
-    boolean timesOut = random.nextBoolean();
-    int quorum = timesOut ? defaultQuorum : random.nextInt(defaultQuorum);
+    int quorum = random.nextBoolean() ? defaultQuorum : random.nextInt(defaultQuorum);
+    boolean timesOut = quorum == defaultQuorum && random.nextBoolean();
     long timeoutNanos = timesOut ? SHORT_TIMEOUT_NANOS : Plan.LONG_TIMEOUT_NANOS;
     int valueBytes = (int) world.plan.limits().windowBytes() / VALUES_PER_WINDOW;
     List<ClientRequest> sent = new ArrayList<>();
@@ -108,20 +108,25 @@ public final class Flood {
     // These limits are the operator's, and have no reserve.
     LeaderLimits limits = world.plan.limits();
     boolean hasPlace =
-        admitted(sent) + 1 < Math.min(limits.waitingWrites(), limits.overdueWrites());
+        admitted(sent) + 2 < Math.min(limits.waitingWrites(), limits.overdueWrites());
     if (hasPlace && lock.outcome == Waiter.Outcome.CONFIRMED) {
-      requireRenewal(timeoutNanos);
+      requireAdmitted(changeOfLock(LOCK_TTL_MILLIS), timeoutNanos);
+      requireAdmitted(changeOfLock(0), timeoutNanos);
     }
     world.events.record(SimEvent.FLOOD_HELD_BACK);
   }
 
-  private void requireRenewal(long timeoutNanos) {
+  /** A renewal, or without a time to live a release. A revocation is such a delete, too. */
+  private Change changeOfLock(long ttlMillis) {
     var present = new Condition(EntityTags.ANY, null);
-    var renewal = new Change(world.oracle.keys.get(LOCK), null, present, LOCK_TTL_MILLIS);
-    ClientRequest request = clients.send(leader, renewal, defaultQuorum, 1, timeoutNanos);
+    return new Change(world.oracle.keys.get(LOCK), null, present, ttlMillis);
+  }
+
+  private void requireAdmitted(Change change, long timeoutNanos) {
+    ClientRequest request = clients.send(leader, change, defaultQuorum, 1, timeoutNanos);
     if (request.appended == null) {
       throw new InvariantViolation(
-          Invariant.FLOOD_IS_BOUNDED, "a flood keeps out the renewal: " + request.refusal);
+          Invariant.FLOOD_IS_BOUNDED, "a flood keeps out " + request + ": " + request.refusal);
     }
   }
 

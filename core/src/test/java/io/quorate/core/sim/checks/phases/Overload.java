@@ -73,7 +73,8 @@ public final class Overload {
       requireProgress();
     }
     drain();
-    world.events.record(plan.isDiskBound() ? SimEvent.DISKS_OVERLOADED : SimEvent.UPLINK_OVERLOADED);
+    world.events.record(
+        plan.isDiskBound() ? SimEvent.DISKS_OVERLOADED : SimEvent.UPLINK_OVERLOADED);
   }
 
   private void restartNeededFollower() {
@@ -97,7 +98,8 @@ public final class Overload {
     String served = "the bulk writers got " + 100 * bytes / possibleBytes + " % of the pace";
     world.trace(() -> served + ", and a node lacks " + check.lackedBytes() + " bytes");
     int divisor = plan.hasSmallerQuorum() ? SMALLER_QUORUM_PROGRESS_DIVISOR : PROGRESS_DIVISOR;
-    if (!plan.hasShortTimeout() && bytes < possibleBytes / divisor) {
+    // The end of the period may cut off a write, and one large value is a tenth of a period.
+    if (!plan.hasShortTimeout() && bytes + plan.valueBytes() < possibleBytes / divisor) {
       throw new InvariantViolation(Invariant.LOAD_IS_SERVED, served);
     }
   }

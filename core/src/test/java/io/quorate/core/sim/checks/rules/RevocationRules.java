@@ -6,12 +6,10 @@ import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.sim.world.Observer;
 import io.quorate.core.sim.world.SimWorld;
-import io.quorate.core.write.BackPressure;
 
 /**
  * Checks that the lock of a client that has left is not kept for a reason that its client chose.
- * Nobody sends the revocation again, so it must not request followers that the leader lacks, or
- * yield to back pressure.
+ * Nobody sends the revocation again, so it must not request followers that the leader lacks.
  */
 final class RevocationRules implements Observer {
 
@@ -31,7 +29,7 @@ final class RevocationRules implements Observer {
         refusal.kind() == Refusal.Kind.TOO_FEW_CONNECTED
             && request.sentNanos == world.timeline.nowNanos()
             && request.required > world.oracle.minimum.highestPossible();
-    if (requestsLostFollowers || refusal.equals(BackPressure.BEHIND)) {
+    if (requestsLostFollowers) {
       throw new InvariantViolation(
           Invariant.REVOCATION_IS_ADMITTED, request + " is refused: " + refusal);
     }

@@ -1,0 +1,63 @@
+package io.quorate.core.sim.mutants;
+
+import io.quorate.core.sim.checks.InvariantViolation.Invariant;
+import io.quorate.mutant.Mutant;
+import java.util.List;
+
+/** Mutants that only an overloaded cluster shows. */
+public final class OverloadMutants {
+
+  private OverloadMutants() {}
+
+  public static List<Mutant> all() {
+    return List.of(
+        Mutant.of(
+            "overload: a late follower is lost",
+            Invariant.DEFAULT_WRITES_FIRST,
+            "LagDetector.java",
+            "follower.lagging && hasStalled(follower)",
+            "follower.lagging"),
+        Mutant.of(
+            "overload: no timeout is long enough for a late follower",
+            Invariant.LOAD_FAILS_NO_TIMELY_WRITE,
+            "Followers.java",
+            "|| voter.catchUpNanos / CATCH_UP_MARGIN <= timeoutNanos",
+            ""),
+        Mutant.of(
+            "overload: late followers invite a takeover",
+            Invariant.LOAD_KEEPS_LEADER,
+            "QuorumContact.java",
+            "followers.responding(nowNanos, silenceNanos)",
+            "Long.bitCount(followers.keepingUpMask(nowNanos))"),
+        Mutant.of(
+            "overload: default writes queue on the links",
+            Invariant.LOAD_KEEPS_LOCK,
+            "BackPressure.java",
+            "lane == WriteLane.LOCKS",
+            "lane != WriteLane.SMALLER_QUORUM"),
+        Mutant.of(
+            "overload: renewals do not overtake",
+            Invariant.LOAD_KEEPS_LOCK,
+            "BackPressure.java",
+            "return WriteLane.LOCKS;",
+            "return WriteLane.LARGE_DEFAULT;"),
+        Mutant.of(
+            "overload: smaller quorums get no share",
+            Invariant.LOAD_IS_SERVED,
+            "BackPressure.java",
+            "able |= pace.withShareLeftMask();",
+            ""),
+        Mutant.of(
+            "overload: the share of smaller quorums has no limit",
+            Invariant.DEFAULT_WRITES_FIRST,
+            "ReplicationPace.java",
+            "links[i].shareBytes > 0",
+            "true"),
+        Mutant.of(
+            "overload: writes take the links just before their deadlines",
+            Invariant.LOAD_IS_SERVED,
+            "Throttle.java",
+            "leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos)",
+            "false"));
+  }
+}
