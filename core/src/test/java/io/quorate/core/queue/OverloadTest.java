@@ -154,6 +154,18 @@ final class OverloadTest {
   }
 
   @Test
+  void lastingOverloadOfAFollowerThatOnlyALargerQuorumNeedsKeepsTheRateOfConfirmations() {
+    cluster.setDefaultQuorum(1);
+    List<RecordingWaiter> writes = new ArrayList<>();
+    int steps = 40 * STEPS_PER_LINK_TIMEOUT;
+    for (int step = 0; step < steps; step++) {
+      writes.addAll(uploads(2, 2, 4 * TIMEOUT_NANOS));
+      run(1);
+    }
+    assertThat(confirmed(writes)).isGreaterThan(steps * 95L / 100);
+  }
+
+  @Test
   void defaultWritesGetMostOfTheLinkAndSmallerQuorumsGoOn() {
     List<RecordingWaiter> smaller = uploads(300, 1, LATE);
     List<RecordingWaiter> defaults = uploads(300, DEFAULT, LATE);
