@@ -68,8 +68,8 @@ public final class DivergenceFence {
   }
 
   /**
-   * Whether confirmed reads are refused. A callback may ask in the middle of the step in which a
-   * leader is elected and begins to serve.
+   * Whether confirmed reads are refused. A callback may call this in the middle of the step in
+   * which a leader is elected and begins to serve.
    */
   public boolean isClosed() {
     return state.isDiverged()

@@ -23,7 +23,7 @@ public final class BackPressure {
       new Refusal(
           Refusal.Kind.TOO_MANY_WAITING,
           "the followers are behind, and this write would not wait for them; send it again later,"
-              + " or with the default quorum and timeout");
+              + " or with the default quorum");
 
   private record Lane(Allowance allowance, LaneLatency latency) {}
 
