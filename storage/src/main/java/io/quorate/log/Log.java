@@ -296,6 +296,12 @@ public final class Log implements Disk {
     snapshotBytesWritten.addAndGet(bytes);
   }
 
+  /** Positions count bytes. */
+  @Override
+  public long unpersistedBytes() {
+    return position() - persisted();
+  }
+
   @Override
   public long backgroundBytesWritten() {
     return snapshotBytesWritten.get() + segments.preallocatedBytes();

@@ -17,15 +17,11 @@ public interface Disk extends Journal {
    */
   long persisted();
 
-  /** The size of the records that are not persisted. Positions count bytes, unless overridden. */
-  default long unpersistedBytes() {
-    return position() - persisted();
-  }
+  /** The size of the records that are not persisted. */
+  long unpersistedBytes();
 
   /** How much this process has written besides records: snapshots and preallocation. Only grows. */
-  default long backgroundBytesWritten() {
-    return 0;
-  }
+  long backgroundBytesWritten();
 
   /** How many more bytes of mutations are guaranteed to fit. */
   long freeBytes();
@@ -69,6 +65,16 @@ public interface Disk extends Journal {
 
     @Override
     public long persisted() {
+      return 0;
+    }
+
+    @Override
+    public long unpersistedBytes() {
+      return 0;
+    }
+
+    @Override
+    public long backgroundBytesWritten() {
       return 0;
     }
 

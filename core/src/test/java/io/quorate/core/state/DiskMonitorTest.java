@@ -181,6 +181,11 @@ final class DiskMonitorTest {
     long freeBytes = Long.MAX_VALUE;
 
     @Override
+    public long unpersistedBytes() {
+      return position() - persisted();
+    }
+
+    @Override
     public long freeBytes() {
       return freeBytes;
     }

@@ -98,6 +98,16 @@ public final class SimDisk implements Disk {
   }
 
   @Override
+  public long unpersistedBytes() {
+    return unpersistedBytes;
+  }
+
+  @Override
+  public long backgroundBytesWritten() {
+    return 0;
+  }
+
+  @Override
   public boolean isLost() {
     return false;
   }
