@@ -168,7 +168,7 @@ final class RareMutantsTest {
               "requested"),
           Mutant.of(
               "held writes leave in the order of their quorums",
-              "busy-log.txt",
+              "queue.OverloadTest#writesThatWaitedForTheLeaderKeepTheirOrderWhateverTheirQuorums",
               "QueuedWrites.java",
               "first.arrival < oldest.arrival",
               "first.arrival > oldest.arrival"),
@@ -452,7 +452,7 @@ final class RareMutantsTest {
               "a wide link takes no more than a narrow one",
               "queue.BackPressureTest#wideLinkTakesMoreWithEachRoundTrip",
               "ReplicationPace.java",
-              "bytes <= recentBytes",
+              "bytes <= Math.max(recentBytes, estimatedBytes)",
               "bytes <= 0"),
           Mutant.of(
               "a write passes a throttled one of its connection",
@@ -460,12 +460,6 @@ final class RareMutantsTest {
               "ThrottledWrites.java",
               "newestByConnection.containsKey(connection)",
               "connection < 0"),
-          Mutant.of(
-              "overload: a write goes to the links just before its deadline",
-              "queue.OverloadTest#lastingOverloadKeepsTheRateOfConfirmations",
-              "Dispatcher.java",
-              "leader != null && throttle.sheds(next, leader, nowNanos)",
-              "next == null"),
           Mutant.of(
               "overload: a write is shed although no later one has more time",
               "queue.OverloadTest#burstThatOnlyJustFitsItsTimeoutIsConfirmed",
@@ -488,11 +482,11 @@ final class RareMutantsTest {
               "overload: smaller quorums get no share",
               "queue.OverloadTest#lateFollowerCatchesUpWhileSmallerQuorumsGoOn",
               "BackPressure.java",
-              "able |= pace.withShareLeftMask();",
+              "able |= pace.withShareLeftMask(Quorums.SMALLER);",
               ""),
           Mutant.of(
               "overload: one lane takes all turns",
-              "queue.OverloadTest#largerQuorumTakesTurnsWithDefaultWrites",
+              "queue.ThrottledWritesTest#lanesGetEqualBytesAndSaveUpNoTurns",
               "ThrottledWrites.java",
               "lane.servedBytes += write.chargedBytes;",
               ""),

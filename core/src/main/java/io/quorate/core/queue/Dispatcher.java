@@ -45,6 +45,9 @@ final class Dispatcher {
   /** Whether a line is stalled because its followers may still be connecting. */
   private boolean awaitsFollowers;
 
+  /** The first write whose line is stalled until the links can take it; null if there is none. */
+  private @Nullable QueuedWrite awaitsLinks;
+
   /**
    * Whether the next write did not fit into the log. No other is tried until the log has more
    * space.
@@ -71,6 +74,11 @@ final class Dispatcher {
     return logBusy;
   }
 
+  /** Whether a line is stalled until the links can take its first write. */
+  boolean isLineThrottled() {
+    return awaitsLinks != null;
+  }
+
   /** Tries again what has waited for followers or the log, neither of which sends an event. */
   void tick() {
     logBusy = false;
@@ -90,6 +98,7 @@ final class Dispatcher {
               && disk.freeBytes() <= freeBytesWhenBusy
               && !disk.isFull();
     }
+    retryThrottledLines(leader, nowNanos);
     if (leader != null) {
       serveLines(leader, nowNanos);
     } else if (!lines.isEmpty() && !availability.expectsLeader(nowNanos)) {
@@ -97,6 +106,17 @@ final class Dispatcher {
     }
     drainHeld(leader, nowNanos);
     drainThrottled(leader, nowNanos);
+  }
+
+  private void retryThrottledLines(@Nullable Leader leader, long nowNanos) {
+    QueuedWrite first = awaitsLinks;
+    if (first != null
+        && (leader == null
+            || first.state != State.IN_LINE
+            || !throttle.holdsInLine(first, leader, nowNanos))) {
+      awaitsLinks = null;
+      lines.retryStalled();
+    }
   }
 
   private void drainHeld(@Nullable Leader leader, long nowNanos) {
@@ -305,6 +325,9 @@ final class Dispatcher {
       lines.stall(write);
     } else if (availability.mustWait(write.request, nowNanos)) {
       awaitsFollowers = true;
+      lines.stall(write);
+    } else if (throttle.holdsInLine(write, leader, nowNanos)) {
+      awaitsLinks = awaitsLinks == null ? write : awaitsLinks;
       lines.stall(write);
     } else {
       proposeUnlessExpired(write, leader, nowNanos);

@@ -32,6 +32,9 @@ final class Throttle {
    * its own lane, or small writes could starve a large one. A retry writes nothing.
    */
   boolean mustWait(WriteRequest request, WriteLane lane, Leader leader, long nowNanos) {
+    if (awaitsOwnQuorum(request, lane, leader, nowNanos)) {
+      return true;
+    }
     if (throttled.isEmpty()) {
       return isHeldBack(request, lane, /* hasTurn= */ true, leader, nowNanos);
     }
@@ -51,6 +54,25 @@ final class Throttle {
         && isHeldBack(request, lane, !throttled.anyAwaitsTurn(), leader, nowNanos);
   }
 
+  /**
+   * Whether a write in the line of its key has to wait for the links of the default quorum. Small
+   * ones, such as the acquisition of a lock, never do.
+   */
+  boolean holdsInLine(QueuedWrite write, Leader leader, long nowNanos) {
+    if (!(write instanceof WaitingWrite) || write.request.sizeBytes() <= WriteRequest.SMALL_BYTES) {
+      return false;
+    }
+    WriteLane lane = leader.writes().backPressure().laneOf(write.request);
+    return lane.takesTurns()
+        && isHeldBack(write.request, lane, /* hasTurn= */ true, leader, nowNanos);
+  }
+
+  private static boolean awaitsOwnQuorum(
+      WriteRequest request, WriteLane lane, Leader leader, long nowNanos) {
+    return leader.writes().backPressure().holdsForOwnQuorum(request, lane, nowNanos)
+        && !leader.writes().isRetry(request);
+  }
+
   private static boolean isHeldBack(
       WriteRequest request, WriteLane lane, boolean hasTurn, Leader leader, long nowNanos) {
     return leader.writes().backPressure().holds(request, lane, hasTurn, nowNanos)
@@ -68,11 +90,17 @@ final class Throttle {
       if (first == null) {
         return null;
       }
-      if (!availability.mustWait(first.request, nowNanos)) {
-        if (leader == null || !isHeldBack(first.request, first.lane, hasTurn, leader, nowNanos)) {
-          return first;
-        }
+      if (availability.mustWait(first.request, nowNanos)) {
+        continue;
+      }
+      if (leader == null) {
+        return first;
+      }
+      // A lane that waits only for further followers keeps no turn, or it would hold up the others.
+      if (isHeldBack(first.request, first.lane, hasTurn, leader, nowNanos)) {
         hasTurn = false;
+      } else if (!awaitsOwnQuorum(first.request, first.lane, leader, nowNanos)) {
+        return first;
       }
     }
   }
@@ -102,14 +130,14 @@ final class Throttle {
     return sheds;
   }
 
-  /** Whether a write with at least the default quorum has waited for over half a link timeout. */
+  /** Whether a write with the default quorum has waited for over half a link timeout. */
   boolean isCongested(long nowNanos) {
     for (int place = 0; ; place++) {
       QueuedWrite first = throttled.first(place);
       if (first == null) {
         return false;
       }
-      if (first.lane.takesTurns() && nowNanos - first.throttledNanos > linkTimeoutNanos / 2) {
+      if (first.lane.hasDefaultQuorum() && nowNanos - first.throttledNanos > linkTimeoutNanos / 2) {
         return true;
       }
     }

@@ -221,7 +221,9 @@ public final class WriteQueue {
     if (dispatcher.isLogBusy()) {
       return Refusal.LOG_BUSY;
     }
-    return write.state == State.IN_LINE ? NO_TURN : Throttle.STILL_BEHIND;
+    return write.state == State.IN_LINE && !dispatcher.isLineThrottled()
+        ? NO_TURN
+        : Throttle.STILL_BEHIND;
   }
 
   /** A node that is cut off must not keep its waiting writes from the new leader. */

@@ -331,16 +331,6 @@ public final class Followers {
     return mask;
   }
 
-  /**
-   * As {@link #worthWaitingForMask}, for a write that needs more than the default quorum. Back
-   * pressure does not keep the links of the further followers short, so under lasting overload
-   * their queues grow to the limit of this mask. The limit is three quarters of the timeout: beyond
-   * the timeout, no such write would be confirmed.
-   */
-  public long worthWaitingForUnpacedMask(long timeoutNanos, long nowNanos) {
-    return worthWaitingForMask(timeoutNanos / 4 * 3 / CATCH_UP_MARGIN, nowNanos);
-  }
-
   /** The voters that {@linkplain FollowerHealth#KEEPS_UP keep up}, and have not fallen silent. */
   public long keepingUpMask(long nowNanos) {
     return mask(

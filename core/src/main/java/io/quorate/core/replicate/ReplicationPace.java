@@ -28,10 +28,13 @@ public final class ReplicationPace {
   /** Smaller quorums fill a link only up to this part, which leaves the rest to default writes. */
   private static final int SHORT_QUEUE_DIVISOR = 8;
 
-  /** Beyond that, they get this part of what the follower takes, so that it catches up. */
-  private static final int SHARE_DIVISOR = 4;
-
   private static final long NO_SESSION = -1;
+
+  /** The writes that have a {@link PaceShare}, by their quorum compared with the default. */
+  public enum Quorums {
+    SMALLER,
+    LARGER
+  }
 
   /** The versions that a follower has acknowledged. Those before a period no longer count. */
   private static final class Window {
@@ -68,11 +71,21 @@ public final class ReplicationPace {
     /** The longer of that wait and the one before it. */
     long gapNanos;
 
-    /** What smaller quorums have left of their share. The last write may make it negative. */
-    long shareBytes;
+    final BandwidthEstimate bandwidth = new BandwidthEstimate();
+    final PaceShare smallerQuorums;
+    final PaceShare largerQuorums;
 
-    /** The follower's {@link ProgressMeter#deliveredBytes} that the share includes. */
+    /** The follower's {@link ProgressMeter#deliveredBytes} that the shares include. */
     long sharedThroughBytes;
+
+    Link(long allowanceBytes) {
+      this.smallerQuorums = new PaceShare(allowanceBytes);
+      this.largerQuorums = new PaceShare(allowanceBytes);
+    }
+
+    PaceShare share(Quorums quorums) {
+      return quorums == Quorums.SMALLER ? smallerQuorums : largerQuorums;
+    }
   }
 
   private final List<FollowerProgress> followers;
@@ -87,7 +100,7 @@ public final class ReplicationPace {
     this.linkTimeoutNanos = limits.linkTimeoutNanos();
     this.allowanceBytes = Math.min(ALLOWANCE_BYTES, limits.windowBytes());
     this.links = new Link[followers.size()];
-    Arrays.setAll(links, follower -> new Link());
+    Arrays.setAll(links, follower -> new Link(allowanceBytes));
   }
 
   /** So many bytes of one kind of write may be outstanding at any pace. */
@@ -118,6 +131,7 @@ public final class ReplicationPace {
         // What a follower already had, or gets in a snapshot, says nothing about its pace.
         link.full.acknowledged.restartAt(base);
         link.brief.acknowledged.restartAt(base);
+        link.bandwidth.restart();
         link.waitingSinceNanos = nowNanos;
         link.session = follower.state == FollowerState.PROBING ? NO_SESSION : follower.session;
       }
@@ -130,7 +144,14 @@ public final class ReplicationPace {
       link.brief.tick(base, 2 * distanceNanos + linkTimeoutNanos / SHORT_QUEUE_DIVISOR, nowNanos);
       link.delayed.tick(backlog.last(), link.injectedDelayNanos, nowNanos);
       measureGap(link, base, nowNanos);
-      creditShare(link, follower);
+      link.bandwidth.tick(
+          backlog,
+          base,
+          link.waitingSinceNanos,
+          link.roundTripNanos,
+          link.full.periodNanos,
+          nowNanos);
+      creditShares(link, follower);
     }
   }
 
@@ -147,25 +168,22 @@ public final class ReplicationPace {
     }
   }
 
-  /** An unused share does not add up, or a burst could fill a link that has become narrow. */
-  private void creditShare(Link link, FollowerProgress follower) {
-    long deliveredBytes = follower.meter.deliveredBytes();
+  private void creditShares(Link link, FollowerProgress follower) {
+    long newBytes = follower.meter.deliveredBytes() - link.sharedThroughBytes;
+    link.sharedThroughBytes += newBytes;
     if (follower.health() == FollowerHealth.LOST || link.base >= backlog.last()) {
-      link.shareBytes = allowanceBytes;
-    } else if (deliveredBytes > link.sharedThroughBytes) {
-      long earnedBytes = (deliveredBytes - link.sharedThroughBytes) / SHARE_DIVISOR;
-      link.shareBytes = Math.min(link.shareBytes, allowanceBytes) + earnedBytes;
+      link.smallerQuorums.reset();
+      link.largerQuorums.reset();
+    } else if (newBytes > 0) {
+      link.smallerQuorums.onDelivered(newBytes);
+      link.largerQuorums.onDelivered(newBytes);
     }
-    link.sharedThroughBytes = deliveredBytes;
   }
 
-  /**
-   * Charges a write with a smaller quorum to every follower's share. Earlier debts are dropped:
-   * those writes have passed because the link had capacity.
-   */
-  public void chargeShare(long bytes) {
+  /** Charges a write to its share of every follower's pace. */
+  public void chargeShare(Quorums quorums, long bytes) {
     for (Link link : links) {
-      link.shareBytes = Math.max(0, link.shareBytes) - bytes;
+      link.share(quorums).charge(bytes);
     }
   }
 
@@ -182,7 +200,10 @@ public final class ReplicationPace {
   public long withCapacityMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      mask |= setsPace(i) && canTake(i, links[i].full, bytes) ? 1L << i : 0;
+      mask |=
+          setsPace(i) && canTake(i, links[i].full, links[i].bandwidth.capacityBytes(), bytes)
+              ? 1L << i
+              : 0;
     }
     return mask;
   }
@@ -191,16 +212,16 @@ public final class ReplicationPace {
   public long withShortQueueMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      mask |= setsPace(i) && canTake(i, links[i].brief, bytes) ? 1L << i : 0;
+      mask |= setsPace(i) && canTake(i, links[i].brief, 0, bytes) ? 1L << i : 0;
     }
     return mask;
   }
 
-  /** The followers of whose pace smaller quorums have not used up their share. */
-  public long withShareLeftMask() {
+  /** The followers of whose pace these quorums have not used up their share. */
+  public long withShareLeftMask(Quorums quorums) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
-      mask |= setsPace(i) && links[i].shareBytes > 0 ? 1L << i : 0;
+      mask |= setsPace(i) && links[i].share(quorums).isLeft() ? 1L << i : 0;
     }
     return mask;
   }
@@ -210,7 +231,7 @@ public final class ReplicationPace {
     return follower.voter && follower.health() != FollowerHealth.LOST;
   }
 
-  private boolean canTake(int index, Window window, long bytes) {
+  private boolean canTake(int index, Window window, long estimatedBytes, long bytes) {
     FollowerProgress follower = followers.get(index);
     Link link = links[index];
     long base = follower.base();
@@ -224,6 +245,6 @@ public final class ReplicationPace {
       recentBytes = (long) ((double) recentBytes * window.periodNanos / link.gapNanos);
     }
     return link.session == follower.session
-        && backlog.bytesBetween(base, sent) + bytes <= recentBytes;
+        && backlog.bytesBetween(base, sent) + bytes <= Math.max(recentBytes, estimatedBytes);
   }
 }

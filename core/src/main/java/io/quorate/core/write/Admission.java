@@ -119,13 +119,8 @@ final class Admission {
   }
 
   private long worthWaitingFor(@Nullable WriteRequest request, long nowNanos) {
-    if (request == null) {
-      return followers.worthWaitingForMask(Followers.NO_TIMEOUT, nowNanos);
-    }
-    long timeoutNanos = request.deadlineNanos() - nowNanos;
-    return defaultQuorum.isLessThan(request.writeQuorum(), request.zones())
-        ? followers.worthWaitingForUnpacedMask(timeoutNanos, nowNanos)
-        : followers.worthWaitingForMask(timeoutNanos, nowNanos);
+    long timeoutNanos = request == null ? Followers.NO_TIMEOUT : request.deadlineNanos() - nowNanos;
+    return followers.worthWaitingForMask(timeoutNanos, nowNanos);
   }
 
   /**

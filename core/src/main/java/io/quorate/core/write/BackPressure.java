@@ -5,6 +5,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.ReplicationPace;
+import io.quorate.core.replicate.ReplicationPace.Quorums;
 import io.quorate.core.state.LeaderLimits;
 import java.util.EnumMap;
 import java.util.Map;
@@ -86,7 +87,7 @@ public final class BackPressure {
       return false;
     }
     if (lane == WriteLane.SMALLER_QUORUM) {
-      able |= pace.withShareLeftMask();
+      able |= pace.withShareLeftMask(Quorums.SMALLER);
       able |= hasTurn ? pace.withShortQueueMask(request.sizeBytes()) : 0;
       return !defaultQuorum.isMetBy(able) && isWorthWaiting(Followers.NO_TIMEOUT, nowNanos);
     }
@@ -98,6 +99,29 @@ public final class BackPressure {
 
   private boolean isWorthWaiting(long timeoutNanos, long nowNanos) {
     return defaultQuorum.isMetBy(followers.worthWaitingForMask(timeoutNanos, nowNanos));
+  }
+
+  /**
+   * Whether a request with a larger quorum has to wait for the further followers that it needs.
+   * Otherwise a flood of such writes would leave them ever further behind, until all time out. If
+   * other writes keep those links full, the request gets a share of their pace.
+   */
+  public boolean holdsForOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
+    if (lane != WriteLane.LARGER_QUORUM) {
+      return false;
+    }
+    long able =
+        pace.holdingMask(stateOf(lane).allowance().exceededThrough())
+            | pace.withCapacityMask(request.sizeBytes())
+            | pace.withShareLeftMask(Quorums.LARGER);
+    long timeoutNanos = request.deadlineNanos() - nowNanos;
+    return !suffice(able, request)
+        && suffice(followers.worthWaitingForMask(timeoutNanos, nowNanos), request);
+  }
+
+  private boolean suffice(long mask, WriteRequest request) {
+    return Long.bitCount(mask) >= request.writeQuorum()
+        && followers.zones().spannedBy(mask) >= request.zones();
   }
 
   /** How long the lane's recent writes were pending, up to a link timeout. */
@@ -112,7 +136,9 @@ public final class BackPressure {
     state.allowance().onAppended(version, bytes);
     state.latency().onAppended(version, nowNanos);
     if (lane == WriteLane.SMALLER_QUORUM) {
-      pace.chargeShare(bytes);
+      pace.chargeShare(Quorums.SMALLER, bytes);
+    } else if (lane == WriteLane.LARGER_QUORUM) {
+      pace.chargeShare(Quorums.LARGER, bytes);
     }
   }
 

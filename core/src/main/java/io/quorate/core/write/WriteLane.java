@@ -25,6 +25,10 @@ public enum WriteLane {
     return this == LARGER_QUORUM || this == SMALLER_QUORUM;
   }
 
+  public boolean hasDefaultQuorum() {
+    return this == SMALL_DEFAULT || this == LARGE_DEFAULT;
+  }
+
   /** Whether the lane takes turns with the others that wait for at least the default quorum. */
   public boolean takesTurns() {
     return this != LOCKS && this != SMALLER_QUORUM;

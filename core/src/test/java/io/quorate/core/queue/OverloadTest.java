@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
 import io.quorate.core.ScriptedCluster;
+import io.quorate.core.TestRequests;
+import io.quorate.core.Writes;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
@@ -17,6 +19,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.EntityTags;
 import io.quorate.core.view.FaultTolerance;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +112,7 @@ final class OverloadTest {
 
   @Test
   void burstThatOnlyJustFitsItsTimeoutIsConfirmed() {
-    List<RecordingWaiter> burst = uploads(48, DEFAULT, TIMEOUT_NANOS);
+    List<RecordingWaiter> burst = uploads(48, DEFAULT, 48 * STEP_NANOS + MILLI);
     run(48);
     assertThat(confirmed(burst)).isEqualTo(48);
   }
@@ -153,16 +156,76 @@ final class OverloadTest {
     assertThat(cluster.delayedAppendsTo(NARROW)).isZero();
   }
 
-  @Test
-  void lastingOverloadOfAFollowerThatOnlyALargerQuorumNeedsKeepsTheRateOfConfirmations() {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 10})
+  void lastingOverloadOfAFollowerThatOnlyALargerQuorumNeedsKeepsTheRateOfConfirmations(int factor) {
     cluster.setDefaultQuorum(1);
     List<RecordingWaiter> writes = new ArrayList<>();
-    int steps = 40 * STEPS_PER_LINK_TIMEOUT;
+    int steps = 20 * STEPS_PER_LINK_TIMEOUT;
     for (int step = 0; step < steps; step++) {
-      writes.addAll(uploads(2, 2, 4 * TIMEOUT_NANOS));
+      writes.addAll(uploads(factor, 2, TIMEOUT_NANOS));
       run(1);
     }
     assertThat(confirmed(writes)).isGreaterThan(steps * 95L / 100);
+    assertThat(confirmed(uploads(50, 1, TIMEOUT_NANOS))).isEqualTo(50);
+  }
+
+  @Test
+  void largerQuorumGetsAShareOfALinkThatDefaultWritesKeepFull() {
+    cluster.setDefaultQuorum(1);
+    uploads(30, 1, LATE);
+    List<RecordingWaiter> larger = uploads(20, 2, LATE);
+    for (int step = 0; step < 150; step++) {
+      upload(1, LATE);
+      run(1);
+    }
+    assertThat(confirmed(larger)).isEqualTo(20);
+  }
+
+  @Test
+  void burstOnAWideLinkTakesThreeRounds() {
+    List<RecordingWaiter> burst = uploads(50, DEFAULT, LATE);
+    for (int round = 0; round < 3; round++) {
+      cluster.run(LINK_TIMEOUT_NANOS / 50);
+      for (int sent = cluster.delayedAppendsTo(NARROW); sent > 0; sent--) {
+        cluster.deliverOldestAppendTo(NARROW);
+      }
+    }
+    assertThat(confirmed(burst)).isEqualTo(50);
+  }
+
+  @Test
+  void renewalOvertakesLargeWritesThatWaitForTheirConditions() {
+    List<RecordingWaiter> burst = new ArrayList<>();
+    for (int key = 0; key < 100; key++) {
+      var absent = new Change(Key.of("job" + key), large, new Condition(null, EntityTags.ANY), 0);
+      var waiter = new RecordingWaiter();
+      var request = TestRequests.write(List.of(absent), null, DEFAULT, LATE, waiter);
+      var options = new WaitingWrite.Options(0, LATE, LATE, STEP_NANOS, LATE);
+      var write = new WaitingWrite(request, options, Writes.IGNORING_LISTENER);
+      cluster.leader.clients().enqueue(write, cluster.nowNanos());
+      burst.add(waiter);
+    }
+    run(STEPS_PER_LINK_TIMEOUT);
+    RecordingWaiter renewal =
+        cluster.write(DEFAULT, LATE, new Change(Key.of("lock"), null, Condition.NONE, 600_000));
+    run(STEPS_PER_LINK_TIMEOUT / 2);
+    assertThat(renewal.outcomes).containsExactly(Outcome.CONFIRMED);
+    run(75);
+    assertThat(confirmed(burst)).isEqualTo(100);
+  }
+
+  @Test
+  void writesThatWaitedForTheLeaderKeepTheirOrderWhateverTheirQuorums() {
+    cluster.resumeAppendsTo(NARROW);
+    long now = cluster.nowNanos();
+    cluster.leader.operator().switchOver(0, now + STEP_NANOS, outcome -> {}, now);
+    List<RecordingWaiter> writes =
+        List.of(cluster.write(DEFAULT, LATE, put("a")), cluster.write(1, LATE, delete("a")));
+    assertThat(confirmed(writes)).isZero();
+    cluster.run(3 * LINK_TIMEOUT_NANOS);
+    assertThat(confirmed(writes)).isEqualTo(2);
+    assertThat(cluster.shows("a")).isFalse();
   }
 
   @Test
@@ -175,7 +238,7 @@ final class OverloadTest {
   }
 
   @Test
-  void largerQuorumTakesTurnsWithDefaultWrites() {
+  void largerQuorumGetsAtMostHalfOfEqualLinksBesideDefaultWrites() {
     cluster.setDefaultQuorum(1);
     cluster.delayAppendsTo(0);
     List<RecordingWaiter> larger = uploads(300, 2, LATE);
@@ -184,8 +247,8 @@ final class OverloadTest {
       run(1);
       cluster.deliverOldestAppendTo(0);
     }
-    assertThat(confirmed(larger)).isBetween(45L, 55L);
-    assertThat(confirmed(defaults)).isBetween(45L, 55L);
+    assertThat(confirmed(larger)).isBetween(20L, 55L);
+    assertThat(confirmed(defaults)).isBetween(45L, 80L);
   }
 
   @Test

@@ -6,6 +6,8 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.process.ProcessCluster;
+import io.quorate.it.support.process.ProcessNode;
+import io.quorate.it.support.util.Eventually;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

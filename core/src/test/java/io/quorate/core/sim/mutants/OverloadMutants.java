@@ -45,13 +45,13 @@ public final class OverloadMutants {
             "overload: smaller quorums get no share",
             Invariant.LOAD_IS_SERVED,
             "BackPressure.java",
-            "able |= pace.withShareLeftMask();",
+            "able |= pace.withShareLeftMask(Quorums.SMALLER);",
             ""),
         Mutant.of(
             "overload: the share of smaller quorums has no limit",
             Invariant.DEFAULT_WRITES_FIRST,
             "ReplicationPace.java",
-            "links[i].shareBytes > 0",
+            "links[i].share(quorums).isLeft()",
             "true"),
         Mutant.of(
             "overload: writes take the links just before their deadlines",

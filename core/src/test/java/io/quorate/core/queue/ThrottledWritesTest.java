@@ -1,0 +1,61 @@
+package io.quorate.core.queue;
+
+import static io.quorate.core.ScriptedCluster.LATE;
+import static io.quorate.core.ScriptedCluster.put;
+import static io.quorate.core.write.WriteLane.LARGE_DEFAULT;
+import static io.quorate.core.write.WriteLane.LOCKS;
+import static io.quorate.core.write.WriteLane.SMALLER_QUORUM;
+import static io.quorate.core.write.WriteLane.SMALL_DEFAULT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.TestRequests;
+import io.quorate.core.kv.Waiter;
+import io.quorate.core.write.WriteLane;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+final class ThrottledWritesTest {
+
+  private final ThrottledWrites throttled = new ThrottledWrites();
+
+  private void add(int count, WriteLane lane, long bytes) {
+    for (int i = 0; i < count; i++) {
+      var write =
+          new QueuedWrite(TestRequests.write(List.of(put("k")), null, 1, LATE, Waiter.NONE));
+      write.lane = lane;
+      write.chargedBytes = bytes;
+      throttled.add(write);
+    }
+  }
+
+  private List<WriteLane> serve(int count) {
+    List<WriteLane> served = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      QueuedWrite first = Objects.requireNonNull(throttled.first(0));
+      throttled.remove(first);
+      throttled.onServed(first);
+      served.add(first.lane);
+    }
+    return served;
+  }
+
+  @Test
+  void locksComeFirstAndSmallerQuorumsLast() {
+    add(1, SMALLER_QUORUM, 1);
+    add(1, LARGE_DEFAULT, 10_000);
+    add(1, LOCKS, 100);
+    assertThat(serve(3)).containsExactly(LOCKS, LARGE_DEFAULT, SMALLER_QUORUM);
+    assertThat(throttled.isEmpty()).isTrue();
+  }
+
+  @Test
+  void lanesGetEqualBytesAndSaveUpNoTurns() {
+    add(100, LARGE_DEFAULT, 10_000);
+    serve(50);
+    add(1_000, SMALL_DEFAULT, 1_000);
+    assertThat(Collections.frequency(serve(110), LARGE_DEFAULT)).isBetween(9, 10);
+  }
+}
