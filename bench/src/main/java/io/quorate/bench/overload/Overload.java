@@ -21,10 +21,13 @@ public final class Overload {
   /** From the end of the load until latency is measured again. */
   private static final Duration RECOVERY = Duration.ofSeconds(5);
 
+  /** A system that confirms no write for this long is reported with this latency. */
+  static final Duration PROBE_LIMIT = Duration.ofSeconds(20);
+
   private static final int CAPACITY_CLIENTS = 64;
   private static final int PROBE_BYTES = 64;
   private static final Duration PROBE_TIME = Duration.ofSeconds(1);
-  private static final Duration PROBE_LIMIT = Duration.ofMinutes(1);
+  private static final Duration IDLE_LIMIT = Duration.ofMinutes(1);
   private static final Duration POLL = Duration.ofMillis(10);
 
   private final Bench bench;
@@ -136,17 +139,18 @@ public final class Overload {
       long startNanos = System.nanoTime();
       probe.keepBusy(1);
       bench.pause(PROBE_TIME);
-      bench.await(
-          () -> probe.succeeded() > 0,
-          PROBE_LIMIT,
-          POLL,
-          "a single client's write was not confirmed in " + PROBE_LIMIT.toSeconds() + " s");
+      while (probe.succeeded() == 0) {
+        if (System.nanoTime() - startNanos >= PROBE_LIMIT.toNanos()) {
+          return (double) PROBE_LIMIT.toMillis();
+        }
+        bench.pause(POLL);
+      }
       return (System.nanoTime() - startNanos) / 1e6 / probe.succeeded();
     }
   }
 
   private void stopAndAwait(RetryingClients clients) throws CommandException {
     clients.stop();
-    bench.await(clients::isIdle, PROBE_LIMIT, POLL, "writes were left without a response");
+    bench.await(clients::isIdle, IDLE_LIMIT, POLL, "writes were left without a response");
   }
 }

@@ -59,11 +59,17 @@ public final class OverloadReport {
     return TableText.markdown(
         table(curves)
             .column("latency before", curve -> millis(curve.beforeMillis()))
-            .column("5 s after", curve -> millis(curve.afterMillis()))
+            .column("5 s after", curve -> bound(curve) + millis(curve.afterMillis()))
             .column(
                 "after / before",
-                curve -> TableText.number(curve.afterMillis() / curve.beforeMillis()))
+                curve ->
+                    bound(curve) + TableText.number(curve.afterMillis() / curve.beforeMillis()))
             .column("leader", curve -> curve.leaderStayed() ? "stayed" : "changed"));
+  }
+
+  /** Marks the figures of a system that had not recovered when the measurement ended. */
+  private static String bound(LoadCurve curve) {
+    return curve.afterMillis() >= (double) Overload.PROBE_LIMIT.toMillis() ? "at least " : "";
   }
 
   private static String conditions(OverloadRun run) {
