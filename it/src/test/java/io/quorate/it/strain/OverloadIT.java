@@ -88,10 +88,11 @@ final class OverloadIT {
               new OverloadClients(machines.urlOf(leader), valueBytes, ledger)) {
         long epoch = Leadership.epochOf(leader);
         holder.start();
+        // Before the readers' large value, from which the leader would learn an unlimited pace.
+        machines.limit(cluster);
         if (resource == Resource.UPLINK) {
           clients.startReaders(READERS);
         }
-        machines.limit(cluster);
         clients.startEvents();
         offerMultiplesOfCapacity(leader, clients.writers(), step, lastStep);
         clients.stop();
