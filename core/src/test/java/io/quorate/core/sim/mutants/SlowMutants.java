@@ -16,7 +16,7 @@ final class SlowMutants {
             Invariant.AVAILABLE,
             "Handover.java",
             "disk.staysSlow()",
-            "nowNanos < 0"),
+            "leader == null"),
         Mutant.of(
             "slowness: one slow fsync moves the leadership",
             Invariant.LEADER_STABILITY,
