@@ -239,11 +239,10 @@ public final class ReplicationPace {
     if (base >= sent) {
       return true;
     }
-    long recentBytes = backlog.bytesBetween(window.acknowledged.oldThrough(), base);
-    if (link.gapNanos > window.periodNanos) {
-      // One reply covers a whole batch. If all of a slow batch counted, the next would be as large.
-      recentBytes = (long) ((double) recentBytes * window.periodNanos / link.gapNanos);
-    }
+    // One reply covers a whole batch, so the first batch of the period began up to a gap earlier.
+    double inPeriod = (double) window.periodNanos / (window.periodNanos + link.gapNanos);
+    long recentBytes =
+        (long) (inPeriod * backlog.bytesBetween(window.acknowledged.oldThrough(), base));
     return link.session == follower.session
         && backlog.bytesBetween(base, sent) + bytes <= Math.max(recentBytes, estimatedBytes);
   }

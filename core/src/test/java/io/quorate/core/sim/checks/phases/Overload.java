@@ -34,6 +34,9 @@ public final class Overload {
 
   private static final int SMALLER_QUORUM_PROGRESS_DIVISOR = 8;
 
+  /** The part of the pace that they must get over the last periods, whatever their quorum. */
+  private static final int STEADY_DIVISOR = 2;
+
   private final SimWorld world;
   private final LoadPlan plan;
   private final LoadCheck check;
@@ -69,9 +72,7 @@ public final class Overload {
     while (!check.hasSettled()) {
       requireProgress();
     }
-    for (int period = 0; period < PERIODS; period++) {
-      requireProgress();
-    }
+    requireSteadyRate();
     drain();
     world.events.record(
         plan.isDiskBound() ? SimEvent.DISKS_OVERLOADED : SimEvent.UPLINK_OVERLOADED);
@@ -87,6 +88,21 @@ public final class Overload {
     world.timeline.runFor(TIMEOUT_NANOS);
     check.onNodeBack();
     world.events.record(SimEvent.RESTARTED_UNDER_LOAD);
+  }
+
+  /** Runs the last periods. */
+  private void requireSteadyRate() {
+    long beforeBytes = check.confirmedBulkBytes();
+    for (int period = 0; period < PERIODS; period++) {
+      requireProgress();
+    }
+    long bytes = check.confirmedBulkBytes() - beforeBytes;
+    long possibleBytes = plan.capacity().bytesIn(PERIODS * PERIOD_NANOS);
+    if (!plan.hasShortTimeout() && bytes < possibleBytes / STEADY_DIVISOR) {
+      throw new InvariantViolation(
+          Invariant.LOAD_IS_SERVED,
+          "in the end, the bulk writers got " + 100 * bytes / possibleBytes + " % of the pace");
+    }
   }
 
   /** Runs one period. A short timeout may be too short for any write that finds a queue. */
