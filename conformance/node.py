@@ -35,7 +35,7 @@ class Node:
         self._rules: list[Rule] = []
         self._rules_mutex = threading.Lock()
         self._requests: list[Request] = []
-        self._cuts: list[str] = []  # the reason of each call of `cut_watches`
+        self._cuts: list[tuple[str, str]] = []  # the reason and the code of each call of `cut_watches`
         self._thawed = threading.Event()
         self._thawed.set()
         self._listener.start()
@@ -65,9 +65,9 @@ class Node:
     def drop_connections(self) -> None:
         self._listener.drop_connections()
 
-    def cut_watches(self, reason: str) -> None:
+    def cut_watches(self, reason: str, code: str) -> None:
         """Ends each open watch with the event `cut`, in place of its next event or heartbeat."""
-        self._cuts.append(reason)
+        self._cuts.append((reason, code))
 
     def close(self) -> None:
         self._listener.close()
@@ -115,7 +115,7 @@ class Node:
             for block in events:
                 self._thawed.wait()
                 if position and len(self._cuts) > earlier_cuts:
-                    connection.sendall(chunk(responses.cut(position, self._cuts[-1])))
+                    connection.sendall(chunk(responses.cut(position, *self._cuts[-1])))
                     break
                 if edited := self.edit_event(block):
                     self._log(f"{self.id} streams {edited!r}")

@@ -170,7 +170,7 @@ def cache_loses_its_token(s: Stage) -> None:
     cache = s.client(token_file=str(file)).cache("").opened()
     s.cluster.token = "new"
     for node in s.cluster.nodes:
-        node.cut_watches("the client's token was revoked")
+        node.cut_watches("the client's token was revoked", "unauthenticated")
     cache.becomes_stale()
     s.store.put("a", "2")
     time.sleep(2)

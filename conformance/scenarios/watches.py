@@ -97,7 +97,7 @@ def watch_is_cut(s: Stage) -> None:
     s.cluster.elect(s.b)
     s.a.on(is_watch, responses.proxy_page(502), ALWAYS)
     for node in s.cluster.nodes:
-        node.cut_watches("this node is stopping")
+        node.cut_watches("this node is stopping", "stopping")
     s.store.put("a", "1")
     watch.delivers(("a", "1"))
 
@@ -324,5 +324,5 @@ def watch_loses_its_token(s: Stage) -> None:
     watch = s.client(token="old").watch("").opened()
     s.cluster.token = "new"
     for node in s.cluster.nodes:
-        node.cut_watches("the client's token was revoked")
+        node.cut_watches("the client's token was revoked", "unauthenticated")
     watch.fails_with("rejected")

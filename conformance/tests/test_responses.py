@@ -137,6 +137,9 @@ class Responses(unittest.TestCase):
         read = Request("GET", "/v1/kv/k", {"min_version": "1.999", "timeout": "100ms"})
         self.assert_sent(self.follower, read, responses.BEHIND)
 
+    def test_no_such_key(self) -> None:
+        self.assert_sent(self.leader, Request("GET", "/v1/kv/absent"), responses.NO_SUCH_KEY)
+
     def test_clock_ahead(self) -> None:
         wait_for(lambda: self.leader.json(STATUS)["sequenced_writes"], "sequences are offered", PATIENCE)
         self.assert_sent(self.leader, put(headers=sequence(10**13)), responses.clock_ahead(1))
@@ -174,7 +177,7 @@ class Responses(unittest.TestCase):
         """Release 1.1 refuses a `ranged:` limit as this one refuses any other word."""
         refusal = self.leader.send(Request("GET", "/v1/kv", {"limit": "word:1000"}))
         detail = refusal.json()["detail"].replace("word:", "ranged:")
-        self.assert_alike(refusal.with_fields(detail=detail), responses.OLD_LISTING)
+        self.assert_alike(responses.without_code(refusal.with_fields(detail=detail)), responses.OLD_LISTING)
 
     def test_history_gone_and_watch_limit_and_cut(self) -> None:
         watch = Request("GET", "/v1/watch", {"prefix": "history"})
@@ -188,7 +191,7 @@ class Responses(unittest.TestCase):
             self.addCleanup(self.limited.grant_token)
             *_, last = events
         position = last.split()[1]
-        self.assertEqual(last, responses.cut(position, "the client's token was revoked"))
+        self.assertEqual(last, responses.cut(position, "the client's token was revoked", "unauthenticated"))
 
     def test_the_status_of_a_scripted_node_has_only_real_fields(self) -> None:
         with closing(Cluster(self.leader, lambda _: None, 2, tls=False)) as cluster:

@@ -80,6 +80,7 @@ final class ArchitectureTest {
           "io.quorate.cluster",
           "io.quorate.activity",
           "io.quorate.audit",
+          "io.quorate.error",
           "io.quorate.memory",
           "io.quorate.process",
           "io.quorate.access",

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.identity.ClusterHeader;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -81,8 +82,9 @@ final class StartingNode implements Action.Refusing {
     long total = progress.totalBytes();
     Problem starting =
         total == 0 || !AccessControl.maySeeStatus(exchange)
-            ? Problem.unavailable("this node is starting")
-            : Problem.unavailable(
+            ? Problem.of(ErrorCode.STARTING, "this node is starting")
+            : Problem.of(
+                ErrorCode.STARTING,
                 String.format(
                     Locale.ROOT,
                     "this node is starting: it has read %d %% of %d MiB from its disk",

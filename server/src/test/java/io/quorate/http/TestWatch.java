@@ -1,6 +1,7 @@
 package io.quorate.http;
 
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
 import java.util.ArrayDeque;
@@ -50,8 +51,8 @@ public final class TestWatch implements WatchStream {
   }
 
   @Override
-  public void end(String reason) {
-    emit(new WatchPart.Cut(new Revision(3, 17), reason));
+  public void end(ErrorCode code, String reason) {
+    emit(new WatchPart.Cut(new Revision(3, 17), code, reason));
   }
 
   @Override

@@ -187,7 +187,7 @@ final class WatchTest {
       while (comment("nothing new", "0.0").equals(beat)) {
         beat = watch.next();
       }
-      assertThat(beat).isEqualTo(comment("held back by 1.2, 0 of 1 follower", "0.0"));
+      assertThat(beat).isEqualTo(heldBack("held back by 1.2, 0 of 1 follower", "0.0"));
       assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
       assertThat(revision(watch.next())).isEqualTo("1.2");
     }
@@ -302,10 +302,10 @@ final class WatchTest {
           nodes.send("PUT", leader + "/v1/kv/k?w=2&timeout=50ms", "v");
       assertThat(unconfirmed.statusCode()).isEqualTo(504);
       put(leader, "k?w=1", "v");
-      assertThat(atLeader.next()).isEqualTo(comment("held back by 1.2, 1 of 2 followers", "1.1"));
+      assertThat(atLeader.next()).isEqualTo(heldBack("held back by 1.2, 1 of 2 followers", "1.1"));
       assertThat(atFollower.next())
           .isEqualTo(
-              comment(
+              heldBack(
                   "held back: confirmed through 1.1 as far as this node knows, applied through 3",
                   "1.1"));
       assertThat(nodes.get(leader + "/v1/status").body())
@@ -388,7 +388,7 @@ final class WatchTest {
               List.of(
                   "id: 1.1",
                   "event: cut",
-                  "data: {\"resume\":\"1.1\",\"reason\":\"this node is stopping\"}"));
+                  "data: {\"resume\":\"1.1\",\"reason\":\"this node is stopping\",\"code\":\"stopping\"}"));
       assertThat(watch.next()).isNull();
     }
   }
@@ -408,5 +408,9 @@ final class WatchTest {
     try (EventStream next = new EventStream(node, "/v1/watch")) {
       assertThat(next.head().get(0)).isEqualTo("HTTP/1.1 200 OK");
     }
+  }
+
+  private static List<String> heldBack(String text, String position) {
+    return List.of(": " + text, "id: " + position, "code: held_back");
   }
 }

@@ -21,6 +21,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteResult;
+import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
@@ -227,10 +228,10 @@ final class WatchesTest {
     WatchStream watch = watch(ALL, texts(1 << 20));
     write("k", "1".repeat(LARGE));
     read(watch, 1);
-    watch.end("it is over");
+    watch.end(ErrorCode.STOPPING, "it is over");
     read(watch, LARGE - EventTexts.PART_BYTES);
     assertThat(requestPart(watch).join())
-        .isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
+        .isEqualTo(new WatchPart.Cut(new Revision(1, 1), ErrorCode.STOPPING, "it is over"));
   }
 
   @Test
@@ -319,7 +320,10 @@ final class WatchesTest {
     assertThat(part)
         .succeedsWithin(TIMEOUT)
         .isEqualTo(
-            new WatchPart.Cut(lost, "the cluster was restored from a backup that lacks 0.7"));
+            new WatchPart.Cut(
+                lost,
+                ErrorCode.REVISION_LOST,
+                "the cluster was restored from a backup that lacks 0.7"));
     assertThat(begin.get()).isInstanceOf(WatchStart.Gone.class);
   }
 }

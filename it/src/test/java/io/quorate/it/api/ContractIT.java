@@ -455,6 +455,7 @@ final class ContractIT {
     assertThat(response.status()).as(response.text()).isEqualTo(status);
     assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
     assertThat(response.json().path("outcome").asText()).isEqualTo("not_applied");
+    assertThat(response.json().path("code").asText()).isNotEmpty();
   }
 
   private static String revision(JsonNode json) {

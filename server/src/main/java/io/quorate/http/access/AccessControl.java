@@ -1,11 +1,11 @@
 package io.quorate.http.access;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.access.Credentials;
 import io.quorate.access.Login;
 import io.quorate.access.Role;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
@@ -135,7 +135,7 @@ public final class AccessControl {
     return exchange
         .refusal(
             Problem.of(
-                    HttpResponseStatus.UPGRADE_REQUIRED,
+                    ErrorCode.TLS_REQUIRED,
                     "this port takes HTTPS only: begin the URL with https://")
                 .header(HttpHeaderNames.UPGRADE, "TLS/1.3"))
         .closing();
@@ -148,7 +148,7 @@ public final class AccessControl {
             ? "this node does not know the token"
             : "there is no token" + adviceWithoutToken;
     return exchange
-        .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + reason))
+        .refusal(Problem.of(ErrorCode.UNAUTHENTICATED, needed + ", and " + reason))
         .with(hasBearerToken(exchange) ? BEARER_CHALLENGE : CHALLENGES);
   }
 
@@ -159,7 +159,7 @@ public final class AccessControl {
   }
 
   private static Response forbidden(Exchange exchange, String reason) {
-    return exchange.refusal(Problem.of(HttpResponseStatus.FORBIDDEN, reason));
+    return exchange.refusal(Problem.of(ErrorCode.FORBIDDEN, reason));
   }
 
   /** Returns the 403 for a request outside the key prefix of its token. */

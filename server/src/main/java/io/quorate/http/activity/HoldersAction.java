@@ -79,7 +79,7 @@ public final class HoldersAction implements Action {
           state == ServingState.Basic.READ_LEASE_EXPIRED
               ? "too few followers respond to this leader, so another node may lead by now; retry"
               : state.describe();
-      return exchange.refusal(Problem.unavailable(reason));
+      return exchange.refusal(Problem.of(LeaderRead.codeOf(state), reason));
     }
     return Response.json(JsonText.object(json -> writeReport(json, key, exchange.login())));
   }

@@ -1,7 +1,7 @@
 package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -26,7 +26,7 @@ final class ClusterChangeResponses {
 
   static Response of(Exchange exchange, ClusterChangeResult result) {
     if (result instanceof ClusterChangeResult.Refused refused) {
-      Problem problem = Problem.of(HttpResponseStatus.CONFLICT, refused.reason());
+      Problem problem = Problem.of(ErrorCode.CONFLICT, refused.reason());
       if (refused.needed() != 0) {
         problem.number("grants", refused.votes()).number("needed", refused.needed());
       }
@@ -34,7 +34,9 @@ final class ClusterChangeResponses {
     }
     if (result instanceof ClusterChangeResult.TimedOut timedOut) {
       // The change may still complete.
-      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
+      return Problem.of(ErrorCode.CHANGE_UNCONFIRMED, timedOut.reason())
+          .outcome(Problem.Outcome.UNKNOWN)
+          .toResponse();
     }
     return Response.json(JsonText.object(json -> writeSuccess(json, result)));
   }

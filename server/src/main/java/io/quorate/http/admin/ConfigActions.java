@@ -1,11 +1,11 @@
 package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.cluster.Settings;
 import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.error.ErrorCode;
 import io.quorate.events.AdminOperation;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -59,7 +59,7 @@ public final class ConfigActions {
   private void onQuorumsChanged(Update update, ClusterChangeOutcome outcome) {
     switch (outcome.kind()) {
       case DONE -> changeSettings(update, Problem.Outcome.UNKNOWN);
-      case REFUSED -> update.conflict(outcome.reason());
+      case REFUSED -> update.conflict(ErrorCode.CONFLICT, outcome.reason());
       case UNKNOWN -> update.unavailable(outcome.reason(), Problem.Outcome.UNKNOWN);
     }
   }
@@ -96,6 +96,7 @@ public final class ConfigActions {
               Problem.Outcome.UNKNOWN);
       case ZONES_UNSUPPORTED ->
           update.conflict(
+              ErrorCode.FEATURE_UNAVAILABLE,
               "a follower is of an earlier release, which ignores zones: upgrade all nodes first");
       // A concurrent patch won, so apply this one again on top of it.
       case CONFLICT -> changeSettings(update, ifDeposed);
@@ -115,18 +116,16 @@ public final class ConfigActions {
       this.act = act;
     }
 
-    void conflict(String reason) {
+    void conflict(ErrorCode code, String reason) {
       act.end(AdminOperation.Outcome.REFUSED, reason);
-      exchange.refuse(Problem.of(HttpResponseStatus.CONFLICT, reason));
+      exchange.refuse(Problem.of(code, reason));
     }
 
     void unavailable(String reason, Problem.Outcome outcome) {
-      act.end(
-          outcome == Problem.Outcome.UNKNOWN
-              ? AdminOperation.Outcome.UNKNOWN
-              : AdminOperation.Outcome.REFUSED,
-          reason);
-      exchange.respond(Problem.unavailable(reason).outcome(outcome).toResponse());
+      boolean unknown = outcome == Problem.Outcome.UNKNOWN;
+      act.end(unknown ? AdminOperation.Outcome.UNKNOWN : AdminOperation.Outcome.REFUSED, reason);
+      ErrorCode code = unknown ? ErrorCode.CHANGE_UNCONFIRMED : ErrorCode.NOT_LEADING;
+      exchange.respond(Problem.of(code, reason).outcome(outcome).toResponse());
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.http.admin;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
 import io.quorate.core.state.ServingState;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.EmptyBodyParts;
@@ -61,15 +62,19 @@ public final class SnapshotAction implements Action {
             : ServingState.Basic.SERVING;
     boolean leaderless = replica.node().isLeaderlessWithData();
     if (!serving.isServing() && !leaderless) {
-      exchange.refuse(Problem.unavailable("this leader cannot serve now: " + serving.describe()));
+      exchange.refuse(
+          Problem.of(ErrorCode.NOT_LEADING, "this leader cannot serve now: " + serving.describe()));
     } else if (replica instanceof FollowerReplica follower
         && !follower.isCaughtUp()
         && !leaderless) {
-      refuse(
-          exchange,
-          follower.isRemoved()
-              ? "this node was removed from its cluster"
-              : "this follower has not caught up with its leader: its data is incomplete");
+      if (follower.isRemoved()) {
+        refuse(exchange, ErrorCode.REMOVED, "this node was removed from its cluster");
+      } else {
+        refuse(
+            exchange,
+            ErrorCode.NOT_LEVEL,
+            "this follower has not caught up with its leader: its data is incomplete");
+      }
     } else if (exchange.isHead()) {
       boolean leaseExpired =
           replica instanceof LeaderReplica leader && !leader.confirmedReadState().isServing();
@@ -78,7 +83,8 @@ public final class SnapshotAction implements Action {
       begin(exchange);
     } else {
       exchange.refuse(
-          Problem.unavailable(MAX_CONCURRENT + " snapshots are being sent, which is the limit"));
+          Problem.of(
+              ErrorCode.BUSY, MAX_CONCURRENT + " snapshots are being sent, which is the limit"));
     }
   }
 
@@ -106,7 +112,7 @@ public final class SnapshotAction implements Action {
           if (began) {
             exchange.respond(response(snapshot, snapshot.mayBeBehind()));
           } else {
-            refuse(exchange, NO_CONSISTENT_VERSION);
+            refuse(exchange, ErrorCode.NOT_LEVEL, NO_CONSISTENT_VERSION);
           }
         });
   }
@@ -117,11 +123,12 @@ public final class SnapshotAction implements Action {
   }
 
   /** Rejects the request and refers the client to the leader, whose data has no gaps. */
-  private void refuse(Exchange exchange, String reason) {
+  private void refuse(Exchange exchange, ErrorCode code, String reason) {
     Optional<String> leader =
         replica instanceof FollowerReplica follower ? follower.leaderUrl() : Optional.empty();
     exchange.refuse(
-        Problem.unavailable(
+        Problem.of(
+            code,
             reason
                 + "; send the request to the leader"
                 + leader.map(url -> " at " + url).orElse("")));

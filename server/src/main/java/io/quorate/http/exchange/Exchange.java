@@ -457,7 +457,7 @@ public sealed class Exchange permits SampledExchange {
   }
 
   public Response refusal(ValidationErrors errors) {
-    return refusal(Problem.of(errors.status(), errors.detail()));
+    return refusal(Problem.of(errors.code(), errors.detail()));
   }
 
   /** Logs an internal error and responds with 500. A write may have been applied regardless. */

@@ -5,16 +5,18 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.text.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An RFC 9457 problem. {@code type} is about:blank, so {@code title} is the status's reason phrase.
- * {@code detail} is one sentence for the client.
+ * {@code detail} is one sentence for people, and {@code code} names the cause for programs.
  */
 public final class Problem {
 
@@ -27,46 +29,39 @@ public final class Problem {
 
   private static final String RETRY_AFTER_SECONDS = "1";
 
+  private final ErrorCode code;
   private final HttpResponseStatus status;
   private String detail;
   private final Map<String, Long> numbers = new LinkedHashMap<>();
   private final List<String> flags = new ArrayList<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
   private final Map<AsciiString, String> headers = new LinkedHashMap<>();
-  private String outcome = "";
-  private RequestOutcome countedAs;
+  private @Nullable Outcome outcome;
 
-  private Problem(HttpResponseStatus status, String detail) {
-    this.status = status;
+  private Problem(ErrorCode code, String detail) {
+    this.code = code;
+    this.status = HttpResponseStatus.valueOf(code.status());
     this.detail = detail;
-    this.countedAs = RequestOutcome.of(status);
+
     if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)
         || status.equals(HttpResponseStatus.TOO_MANY_REQUESTS)) {
       headers.put(HttpHeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
   }
 
-  /** Creates a problem with this status. 503 and 429 include Retry-After. */
-  public static Problem of(HttpResponseStatus status, String detail) {
-    return new Problem(status, detail);
+  /** Creates a problem with the status of this code. 503 and 429 include Retry-After. */
+  public static Problem of(ErrorCode code, String detail) {
+    return new Problem(code, detail);
   }
 
   public static Problem badRequest(String detail) {
-    return of(HttpResponseStatus.BAD_REQUEST, detail);
-  }
-
-  public static Problem notFound(String detail) {
-    return of(HttpResponseStatus.NOT_FOUND, detail);
-  }
-
-  public static Problem unavailable(String detail) {
-    return of(HttpResponseStatus.SERVICE_UNAVAILABLE, detail);
+    return of(ErrorCode.BAD_REQUEST, detail);
   }
 
   /** Creates a 500. The details go to the node's log only. */
   static Problem internal() {
     return of(
-        HttpResponseStatus.INTERNAL_SERVER_ERROR,
+        ErrorCode.INTERNAL_ERROR,
         "an internal error occurred; the log of this node has the details");
   }
 
@@ -77,13 +72,7 @@ public final class Problem {
   }
 
   public Problem outcome(Outcome of) {
-    outcome = of.name().toLowerCase(Locale.ROOT);
-    return this;
-  }
-
-  /** Sets the outcome for metrics, for a status that has several causes. */
-  public Problem countedAs(RequestOutcome as) {
-    countedAs = as;
+    outcome = of;
     return this;
   }
 
@@ -124,9 +113,10 @@ public final class Problem {
               json.writeStringField("type", "about:blank");
               json.writeStringField("title", status.reasonPhrase());
               json.writeNumberField("status", status.code());
+              json.writeStringField("code", code.label());
               json.writeStringField("detail", detail);
-              if (!outcome.isEmpty()) {
-                json.writeStringField("outcome", outcome);
+              if (outcome != null) {
+                json.writeStringField("outcome", outcome.name().toLowerCase(Locale.ROOT));
               }
               for (Map.Entry<String, String> text : texts.entrySet()) {
                 json.writeStringField(text.getKey(), text.getValue());
@@ -140,7 +130,7 @@ public final class Problem {
             });
     Response response =
         Response.of(status, Response.PROBLEM_JSON, Unpooled.wrappedBuffer(body))
-            .countedAs(countedAs);
+            .countedAs(RequestOutcome.of(code));
     for (Map.Entry<AsciiString, String> header : headers.entrySet()) {
       response = response.with(Response.field(header.getKey(), header.getValue()));
     }

@@ -1,11 +1,12 @@
 package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import java.util.Locale;
 
 /**
- * The outcome of a request, for metrics: its response status, refined by the cause if the status
- * has several. The names of the rejections are metric label values.
+ * The outcome of a request, for metrics. That of an error follows from its {@link ErrorCode}. The
+ * names of the rejections are metric label values.
  */
 public enum RequestOutcome {
   OK,
@@ -58,7 +59,60 @@ public enum RequestOutcome {
   NOT_LEVEL,
   UNAVAILABLE;
 
-  /** Returns the default outcome for a status. */
+  /** Returns the outcome under which a code is counted. Several codes may share one. */
+  public static RequestOutcome of(ErrorCode code) {
+    return switch (code) {
+      case BAD_REQUEST,
+          METHOD_NOT_ALLOWED,
+          EXPECTATION_FAILED,
+          TLS_REQUIRED,
+          IDEMPOTENCY_KEY_REUSED ->
+          BAD_REQUEST;
+      case NOT_FOUND, NO_SUCH_KEY, NO_SUCH_WRITE -> NOT_FOUND;
+      case TOO_SLOW -> TOO_SLOW;
+      case TOO_LARGE, RESULTS_TOO_LARGE, TOO_MANY_LEASED_KEYS, URI_TOO_LONG, HEADERS_TOO_LARGE ->
+          TOO_LARGE;
+      case UNSUPPORTED -> UNSUPPORTED;
+      case UNAUTHENTICATED -> UNAUTHENTICATED;
+      case FORBIDDEN -> FORBIDDEN;
+      case NOT_A_NUMBER, OVERFLOW, LEASE_CONFLICT, CONFLICT, FEATURE_UNAVAILABLE -> CONFLICT;
+      case REVISION_LOST, GONE -> GONE;
+      case CONDITION_UNMET, NO_SUCH_LEASE, STILL_QUEUED -> CONDITION_UNMET;
+      case CONDITION_UNCERTAIN -> CONDITION_UNCERTAIN;
+      case EXPIRY_UNCONFIRMED,
+          STARTING,
+          NOT_READY,
+          QUORUM_IMPOSSIBLE,
+          QUEUE_TIMEOUT,
+          CHANGE_UNCONFIRMED,
+          TOO_MANY_CONNECTIONS,
+          BUSY,
+          TOO_MANY_WATCHES,
+          WATCH_KEYS_FULL ->
+          UNAVAILABLE;
+      case SKIPPED, SLOW_READER, STOPPING, HELD_BACK -> OK;
+      case SEQUENCE_SUPERSEDED -> SEQUENCE_SUPERSEDED;
+      case SEQUENCE_EXPIRED -> SEQUENCE_EXPIRED;
+      case SEQUENCE_AHEAD -> SEQUENCE_AHEAD;
+      case SEQUENCE_UNSUPPORTED -> SEQUENCE_UNSUPPORTED;
+      case TOO_MANY_IDEMPOTENCY_KEYS, TOO_MANY_WAITING, TOO_MANY_REQUESTS -> TOO_MANY_WAITING;
+      case REDIRECTED -> REDIRECTED;
+      case INTERNAL_ERROR -> FAILED;
+      case NOT_LEADING -> NOT_LEADING;
+      case NO_LEASE -> NO_LEASE;
+      case NOT_LEVEL, REMOVED -> NOT_LEVEL;
+      case TOO_FEW_CONNECTED -> TOO_FEW_CONNECTED;
+      case OUTCOME_UNKNOWN -> UNKNOWN;
+      case UNCONFIRMED -> UNCONFIRMED;
+      case NOT_REACHED -> NOT_REACHED;
+      case BODIES_FULL -> BODIES_FULL;
+      case ANSWERS_FULL -> ANSWERS_FULL;
+      case STORE_FULL -> STORE_FULL;
+      case DISK_FULL -> DISK_FULL;
+    };
+  }
+
+  /** Returns the outcome of a response without a code: a result, or an older leader's error. */
   public static RequestOutcome of(HttpResponseStatus status) {
     return switch (status.code()) {
       case 200 -> OK;

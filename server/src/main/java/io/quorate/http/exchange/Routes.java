@@ -3,7 +3,7 @@ package io.quorate.http.exchange;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -111,7 +111,8 @@ public final class Routes {
       Match rest = anyMethod.getOrDefault(path, fallback);
       return rest != null
           ? rest
-          : rejecting(exchange -> Problem.notFound("there is nothing at " + truncate(path)));
+          : rejecting(
+              exchange -> Problem.of(ErrorCode.NOT_FOUND, "there is nothing at " + truncate(path)));
     }
     Match match = methods.get(method);
     if (match != null) {
@@ -121,7 +122,7 @@ public final class Routes {
     return rejecting(
         exchange ->
             Problem.of(
-                    HttpResponseStatus.METHOD_NOT_ALLOWED,
+                    ErrorCode.METHOD_NOT_ALLOWED,
                     truncate(path) + " does not take " + method + "; it takes " + allowed)
                 .header(HttpHeaderNames.ALLOW, allowed));
   }

@@ -1,5 +1,6 @@
 package io.quorate.http.exchange;
 
+import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
 
 /**
@@ -24,7 +25,7 @@ public final class WaitBudget {
 
   /** The problem for a request that may not wait. */
   public static Problem full() {
-    return Problem.unavailable("too many requests of this kind are waiting already");
+    return Problem.of(ErrorCode.BUSY, "too many requests of this kind are waiting already");
   }
 
   /** The heap that a waiting request retains, without its body. */

@@ -1,9 +1,9 @@
 package io.quorate.http.forward;
 
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.TlsFailure;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -183,7 +183,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       retryLater("has not completed an earlier write of this connection");
     } else if (url != null && waits && connections.isExhausted(loop, url, lane)) {
       String reason = "too many writes wait through this node; send them to the leader";
-      Problem full = Problem.of(HttpResponseStatus.TOO_MANY_REQUESTS, reason);
+      Problem full = Problem.of(ErrorCode.TOO_MANY_WAITING, reason);
       unsent.remove().decline(exchange -> exchange.refuse(full), url, reason);
       end();
     } else if (url != null) {

@@ -11,11 +11,9 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.BodyParts;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -127,15 +125,6 @@ final class ForwardedHeaders {
         body,
         parts,
         false,
-        outcome(head, body));
-  }
-
-  /** Returns the outcome for this node's metrics. A 503 states a write's outcome in its body. */
-  private static RequestOutcome outcome(HttpResponse head, ByteBuf body) {
-    RequestOutcome statusOutcome = RequestOutcome.of(head.status());
-    return statusOutcome == RequestOutcome.UNAVAILABLE
-            && body.toString(StandardCharsets.UTF_8).contains("\"outcome\":\"unknown\"")
-        ? RequestOutcome.UNKNOWN
-        : statusOutcome;
+        RelayedOutcome.of(head.status(), body));
   }
 }

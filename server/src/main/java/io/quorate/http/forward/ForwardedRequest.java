@@ -4,11 +4,11 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.WaitBudget;
@@ -285,14 +285,13 @@ final class ForwardedRequest {
   void giveUp(String leaderUrl, String reason) {
     release();
     String leader = leaderUrl.isEmpty() ? "the leader" : "the leader at " + leaderUrl;
-    Problem problem = Problem.unavailable(leader + ": " + reason);
+    String detail = leader + ": " + reason;
     exchange.respond(
         mayBeApplied
-            ? problem
+            ? Problem.of(ErrorCode.OUTCOME_UNKNOWN, detail)
                 .outcome(Problem.Outcome.UNKNOWN)
-                .countedAs(RequestOutcome.UNKNOWN)
                 .toResponse()
-            : exchange.refusal(problem.countedAs(RequestOutcome.NOT_LEADING)));
+            : exchange.refusal(Problem.of(ErrorCode.NOT_LEADING, detail)));
   }
 
   void release() {

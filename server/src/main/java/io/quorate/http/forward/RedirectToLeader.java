@@ -1,13 +1,12 @@
 package io.quorate.http.forward;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.ValidationErrors;
@@ -60,18 +59,16 @@ public final class RedirectToLeader implements Action {
     }
     String url = found.get().clientUrl();
     return exchange.refusal(
-        Problem.of(
-                HttpResponseStatus.TEMPORARY_REDIRECT,
-                "this node is a follower; the leader is at " + url)
+        Problem.of(ErrorCode.REDIRECTED, "this node is a follower; the leader is at " + url)
             .header(HttpHeaderNames.LOCATION, exchange.locationAt(url)));
   }
 
   /** Returns the 503 of a node that knows of no leader. */
   public static Response noLeader(Exchange exchange, FollowerReplica follower) {
     return exchange.refusal(
-        Problem.unavailable(
-                "this node is not the leader and knows of no leader: "
-                    + follower.notReadyReason().orElse("it is searching for one"))
-            .countedAs(RequestOutcome.NOT_LEADING));
+        Problem.of(
+            ErrorCode.NOT_LEADING,
+            "this node is not the leader and knows of no leader: "
+                + follower.notReadyReason().orElse("it is searching for one")));
   }
 }

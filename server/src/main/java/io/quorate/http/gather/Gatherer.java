@@ -1,5 +1,6 @@
 package io.quorate.http.gather;
 
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -65,7 +66,8 @@ public final class Gatherer {
               .thenApply(gathered -> rememberNames(gathered, directory));
     } else {
       exchange.refuse(
-          Problem.unavailable(
+          Problem.of(
+              ErrorCode.BUSY,
               "this node is gathering "
                   + MAX_CONCURRENT
                   + " reports already; retry, or use another node"));

@@ -1,6 +1,7 @@
 package io.quorate.http.page;
 
 import io.quorate.access.Credentials;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.EmptyBodyParts;
@@ -44,6 +45,8 @@ public final class FiguresAction implements Action {
                     exchange.respond(
                         WatchAction.events(
                             new FigureEvents(leader, credentials, exchange, permit))),
-                () -> exchange.refuse(Problem.unavailable("too many watches are open"))));
+                () ->
+                    exchange.refuse(
+                        Problem.of(ErrorCode.TOO_MANY_WATCHES, "too many watches are open"))));
   }
 }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.command.Resources;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -52,7 +53,7 @@ public final class Page {
             exchange.headers().getAll("accept"), "text/html", "application/json")) {
       exchange.respond(file(INDEX).with(POLICY));
     } else {
-      exchange.refuse(Problem.notFound("there is nothing at /"));
+      exchange.refuse(Problem.of(ErrorCode.NOT_FOUND, "there is nothing at /"));
     }
   }
 
@@ -63,7 +64,7 @@ public final class Page {
     if (name.matches("[a-z-]+\\.[a-z]+") && Page.class.getResource(name) != null) {
       exchange.respond(file(name));
     } else {
-      exchange.refuse(Problem.notFound("there is nothing at " + path));
+      exchange.refuse(Problem.of(ErrorCode.NOT_FOUND, "there is nothing at " + path));
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.http.peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -62,7 +63,8 @@ public final class ReplicationAction implements Action {
     if (status.equals(HttpResponseStatus.NOT_FOUND)) {
       reply.body().release();
       return exchange.refusal(
-          Problem.notFound(
+          Problem.of(
+              ErrorCode.NOT_FOUND,
               "there is nothing at " + PercentEncoding.excerpt(Paths.REPLICATION + path)));
     }
     if (status.equals(HttpResponseStatus.BAD_REQUEST)) {

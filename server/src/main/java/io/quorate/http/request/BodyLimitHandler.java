@@ -3,10 +3,9 @@ package io.quorate.http.request;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.memory.MemoryAccount;
 
@@ -36,7 +35,7 @@ public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
   static Response refusal(Exchange exchange) {
     return exchange.refusal(
         Problem.of(
-            HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+            ErrorCode.TOO_LARGE,
             "the body is longer than "
                 + exchange.match().maxBodyBytes()
                 + " bytes, which is the limit"));
@@ -44,8 +43,8 @@ public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
 
   public static Response overBudget(Exchange exchange) {
     return exchange.refusal(
-        Problem.unavailable(
-                "this node's memory for incoming request bodies is exhausted; retry later")
-            .countedAs(RequestOutcome.BODIES_FULL));
+        Problem.of(
+            ErrorCode.BODIES_FULL,
+            "this node's memory for incoming request bodies is exhausted; retry later"));
   }
 }

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -40,7 +40,7 @@ public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {
     if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
       return exchange.refusal(
           Problem.of(
-              HttpResponseStatus.EXPECTATION_FAILED,
+              ErrorCode.EXPECTATION_FAILED,
               "Expect: " + PercentEncoding.excerpt(expected) + ": it takes 100-continue"));
     }
     return exchange.match().action().earlyRejection(exchange);

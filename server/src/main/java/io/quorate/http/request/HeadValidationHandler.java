@@ -7,10 +7,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.HostName;
@@ -78,7 +78,7 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
         && (count(headers, HttpHeaderNames.TRANSFER_ENCODING) > 1
             || !HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding.trim()))) {
       return Problem.of(
-          HttpResponseStatus.NOT_IMPLEMENTED,
+          ErrorCode.UNSUPPORTED,
           "Transfer-Encoding " + PercentEncoding.excerpt(coding) + ": only chunked is supported");
     }
     return null;
@@ -92,13 +92,11 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
   private static Problem decodeFailure(@Nullable Throwable cause) {
     if (cause instanceof TooLongHttpLineException) {
       return Problem.of(
-          HttpResponseStatus.REQUEST_URI_TOO_LONG,
-          "the request line is longer than this node accepts");
+          ErrorCode.URI_TOO_LONG, "the request line is longer than this node accepts");
     }
     if (cause instanceof TooLongHttpHeaderException) {
       return Problem.of(
-          HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-          "the header fields are longer than this node accepts");
+          ErrorCode.HEADERS_TOO_LARGE, "the header fields are longer than this node accepts");
     }
     return InvalidRequestException.problem(cause, "the request is not valid HTTP/1.1 (RFC 9112)");
   }

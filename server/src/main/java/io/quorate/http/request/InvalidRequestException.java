@@ -1,6 +1,6 @@
 package io.quorate.http.request;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("serial") // never serialized
 public final class InvalidRequestException extends IllegalArgumentException {
 
-  private final HttpResponseStatus status;
+  private final ErrorCode code;
 
-  private InvalidRequestException(HttpResponseStatus status, String detail) {
+  private InvalidRequestException(ErrorCode code, String detail) {
     super(detail);
-    this.status = status;
+    this.code = code;
   }
 
   /** A request that is not valid HTTP/1.1. */
   static InvalidRequestException malformed(String detail) {
-    return new InvalidRequestException(HttpResponseStatus.BAD_REQUEST, detail);
+    return new InvalidRequestException(ErrorCode.BAD_REQUEST, detail);
   }
 
   /** A request that did not arrive in time. */
   public static InvalidRequestException timedOut(String detail) {
-    return new InvalidRequestException(HttpResponseStatus.REQUEST_TIMEOUT, detail);
+    return new InvalidRequestException(ErrorCode.TOO_SLOW, detail);
   }
 
   /**
@@ -31,7 +31,7 @@ public final class InvalidRequestException extends IllegalArgumentException {
    */
   static Problem problem(@Nullable Throwable cause, String fallback) {
     return cause instanceof InvalidRequestException invalid
-        ? Problem.of(invalid.status, String.valueOf(invalid.getMessage()))
+        ? Problem.of(invalid.code, String.valueOf(invalid.getMessage()))
         : Problem.badRequest(fallback);
   }
 

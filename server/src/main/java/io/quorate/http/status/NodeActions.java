@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.Key;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -80,7 +81,7 @@ public final class NodeActions {
         status -> {
           Optional<String> reason = replica.notReadyReason();
           if (reason.isPresent()) {
-            Problem problem = Problem.unavailable(detailed ? reason.get() : NOT_READY);
+            Problem problem = Problem.of(ErrorCode.NOT_READY, detailed ? reason.get() : NOT_READY);
             boolean removed = replica instanceof FollowerReplica follower && follower.isRemoved();
             exchange.refuse(removed ? problem.flag("removed") : problem);
           } else {
@@ -95,7 +96,7 @@ public final class NodeActions {
       return detailed ? Response.json(readyJson(status)) : ok();
     }
     String behind = "this node is " + lag + " versions behind, more than max_lag=" + maxLag;
-    return Problem.unavailable(detailed ? behind : NOT_READY).toResponse();
+    return Problem.of(ErrorCode.NOT_READY, detailed ? behind : NOT_READY).toResponse();
   }
 
   /** Lists the problems that leave the node ready. */
@@ -175,6 +176,8 @@ public final class NodeActions {
   }
 
   private static Response altered(boolean found) {
-    return found ? ok() : Problem.notFound("this node has no such value to alter").toResponse();
+    return found
+        ? ok()
+        : Problem.of(ErrorCode.NO_SUCH_KEY, "this node has no such value to alter").toResponse();
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.http.text;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Key;
+import io.quorate.error.ErrorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class PercentEncoding {
     }
     if (bytes.length > Key.MAX_BYTES) {
       errors.add(
-          HttpResponseStatus.REQUEST_URI_TOO_LONG,
+          ErrorCode.URI_TOO_LONG,
           "the key has " + bytes.length + " bytes; a key is 1 to 512 bytes of UTF-8");
       return NO_KEY;
     }

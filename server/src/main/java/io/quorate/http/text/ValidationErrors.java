@@ -1,6 +1,6 @@
 package io.quorate.http.text;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValidationErrors {
 
-  private @Nullable HttpResponseStatus status;
+  private @Nullable ErrorCode code;
   private String detail = "";
 
   /**
@@ -25,7 +25,7 @@ public final class ValidationErrors {
 
   /** Records an error with status 400. */
   public void badRequest(String message) {
-    add(HttpResponseStatus.BAD_REQUEST, message);
+    add(ErrorCode.BAD_REQUEST, message);
   }
 
   /** Records that a parameter or field has a value other than those that it {@code takes}. */
@@ -39,22 +39,22 @@ public final class ValidationErrors {
     return placeholder;
   }
 
-  /** Records an error with this status. */
-  public void add(HttpResponseStatus errorStatus, String message) {
-    if (status == null) {
-      status = errorStatus;
+  /** Records an error with this code. */
+  public void add(ErrorCode errorCode, String message) {
+    if (code == null) {
+      code = errorCode;
       detail = message;
     }
   }
 
   /** Whether an error was recorded. */
   public boolean any() {
-    return status != null;
+    return code != null;
   }
 
-  /** Returns the status of the first error. Meaningful only if there is one. */
-  public HttpResponseStatus status() {
-    return status == null ? HttpResponseStatus.BAD_REQUEST : status;
+  /** Returns the code of the first error. Meaningful only if there is one. */
+  public ErrorCode code() {
+    return code == null ? ErrorCode.BAD_REQUEST : code;
   }
 
   /** Returns the message of the first error, or an empty string. */

@@ -2,6 +2,7 @@ package io.quorate.http.usage;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -59,7 +60,8 @@ public final class UsageAction implements Action {
       step(exchange, scan, result);
     } else {
       exchange.refuse(
-          Problem.unavailable(
+          Problem.of(
+              ErrorCode.BUSY,
               "this node runs " + MAX_CONCURRENT + " scans already; retry, or use another node"));
     }
   }
@@ -114,7 +116,8 @@ public final class UsageAction implements Action {
       return follower.isCaughtUp() ? null : FollowerRead.notCaughtUp(follower);
     }
     return replica.store().isPartial()
-        ? Problem.unavailable("this node is receiving a snapshot; retry, or use another node")
+        ? Problem.of(
+            ErrorCode.NOT_LEVEL, "this node is receiving a snapshot; retry, or use another node")
         : null;
   }
 }

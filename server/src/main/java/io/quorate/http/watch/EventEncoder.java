@@ -3,6 +3,7 @@ package io.quorate.http.watch;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.keys.read.KeyResponses;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.JsonValueEncoder;
@@ -55,8 +56,24 @@ public final class EventEncoder {
 
   /** Encodes a comment, which clients ignore, and the id to resume after. */
   static byte[] comment(String text, Revision reached, boolean asEvent) {
+    return bytes(commentLines(text, reached, asEvent) + "\n");
+  }
+
+  /** A heartbeat. Its code is a field of its own, which {@code EventSource} ignores. */
+  static byte[] of(WatchPart.Alive alive, boolean asEvent) {
+    String heldBack = alive.heldBack();
+    return heldBack == null
+        ? comment("nothing new", alive.reached(), asEvent)
+        : bytes(
+            commentLines(heldBack, alive.reached(), asEvent)
+                + "code: "
+                + ErrorCode.HELD_BACK.label()
+                + "\n\n");
+  }
+
+  private static String commentLines(String text, Revision reached, boolean asEvent) {
     String event = asEvent ? "event:position\ndata:{\"resume\":\"" + reached + "\"}\n" : "";
-    return bytes(": " + text + "\nid: " + reached + "\n" + event + "\n");
+    return ": " + text + "\nid: " + reached + "\n" + event;
   }
 
   public static byte[] of(Mutation event) {
@@ -80,6 +97,7 @@ public final class EventEncoder {
             json -> {
               json.writeStringField("resume", cut.resume().toString());
               json.writeStringField("reason", cut.reason());
+              json.writeStringField("code", cut.code().label());
             }));
   }
 

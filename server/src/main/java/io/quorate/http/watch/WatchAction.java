@@ -10,6 +10,7 @@ import io.quorate.activity.ActivitySampler;
 import io.quorate.activity.Interval;
 import io.quorate.activity.Subject;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
@@ -87,9 +88,12 @@ public final class WatchAction implements Action {
     }
   }
 
+  /** Clients before 1.6 recognize this refusal by the words "watches are open". */
   private void refuse(Exchange exchange) {
     exchange.refuse(
-        Problem.unavailable(options.maxWatches() + " watches are open, which is the limit"));
+        Problem.of(
+            ErrorCode.TOO_MANY_WATCHES,
+            options.maxWatches() + " watches are open, which is the limit"));
   }
 
   private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
@@ -97,7 +101,8 @@ public final class WatchAction implements Action {
     if (!permit.reserve(keyBytes, exchange.traffic())) {
       permit.release();
       exchange.refuse(
-          Problem.unavailable(
+          Problem.of(
+              ErrorCode.WATCH_KEYS_FULL,
               "the keys of open watches fill their share of the heap; watch prefixes, or increase the heap"));
       return;
     }
@@ -125,7 +130,9 @@ public final class WatchAction implements Action {
       }
       Runnable unregister =
           credentials.onRevocation(
-              exchange.login(), () -> begun.stream().end("the client's token was revoked"));
+              exchange.login(),
+              () ->
+                  begun.stream().end(ErrorCode.UNAUTHENTICATED, "the client's token was revoked"));
       return events(
           new WatchEvents(
               begun.stream(),
@@ -163,7 +170,7 @@ public final class WatchAction implements Action {
                 Response.EVENTS,
                 Unpooled.copiedBuffer(": " + reason + "\n", StandardCharsets.UTF_8))
             .closing()
-        : Problem.unavailable(reason).toResponse();
+        : Problem.of(ErrorCode.NOT_LEADING, reason).toResponse();
   }
 
   /**
@@ -176,7 +183,7 @@ public final class WatchAction implements Action {
 
   private static Problem gone(Revision oldest) {
     return Problem.of(
-            HttpResponseStatus.GONE,
+            ErrorCode.GONE,
             "this node no longer has every write since then; try another node, or read the keys"
                 + " and then watch with from="
                 + oldest

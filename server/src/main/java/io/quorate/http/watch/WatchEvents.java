@@ -3,10 +3,10 @@ package io.quorate.http.watch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -84,8 +84,7 @@ final class WatchEvents implements BodyParts {
     if (part instanceof WatchPart.Alive alive) {
       boolean moved = !alive.reached().equals(announced);
       announced = alive.reached();
-      String text = Objects.requireNonNullElse(alive.heldBack(), "nothing new");
-      return Unpooled.wrappedBuffer(EventEncoder.comment(text, announced, eventSource && moved));
+      return Unpooled.wrappedBuffer(EventEncoder.of(alive, eventSource && moved));
     }
     ended = true;
     return Unpooled.wrappedBuffer(EventEncoder.of((WatchPart.Cut) part));
@@ -99,18 +98,21 @@ final class WatchEvents implements BodyParts {
 
   @Override
   public void finish() {
-    stream.end("this node is stopping");
+    stream.end(ErrorCode.STOPPING, "this node is stopping");
   }
 
   @Override
   public void readerMayBeGone() {
     permit.markEvictable(
-        () -> stream.end("the client closed its side, and another client needs the watch slot"));
+        () ->
+            stream.end(
+                ErrorCode.TOO_MANY_WATCHES,
+                "the client closed its side, and another client needs the watch slot"));
   }
 
   @Override
   public void abandon() {
-    stream.end("the client is not reading");
+    stream.end(ErrorCode.SLOW_READER, "the client is not reading");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.quorate.http.wire;
 
 import io.netty.channel.Channel;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.memory.MemoryAccount;
@@ -130,7 +131,8 @@ public final class ConnectionLimit {
   /** Counts a refused connection, and returns the reason. */
   Problem refuse() {
     counts.refusedConnections.increment();
-    return Problem.unavailable(
+    return Problem.of(
+        ErrorCode.TOO_MANY_CONNECTIONS,
         clients.availablePermits() > 0 && !fitsInMemory()
             ? "this node has no memory for another connection; retry later"
             : maxConnections + " connections are open, which is the limit");

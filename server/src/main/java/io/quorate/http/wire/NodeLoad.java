@@ -1,10 +1,9 @@
 package io.quorate.http.wire;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.memory.MemoryAccount;
@@ -94,19 +93,19 @@ public final class NodeLoad {
   @Nullable Problem refusal(Exchange exchange) {
     if (requests.get() >= maxRequests && exchange.isKeyValueRequest()) {
       return Problem.of(
-          HttpResponseStatus.TOO_MANY_REQUESTS,
+          ErrorCode.TOO_MANY_REQUESTS,
           maxRequests + " requests are waiting for their responses, which is the limit");
     }
     if (responses.isAtLimit() && yieldsMemory(exchange)) {
-      return Problem.unavailable(
-              "responses of "
-                  + maxResponseBytes
-                  + " bytes are waiting for clients to read them, which is the limit")
-          .countedAs(RequestOutcome.ANSWERS_FULL);
+      return Problem.of(
+          ErrorCode.ANSWERS_FULL,
+          "responses of "
+              + maxResponseBytes
+              + " bytes are waiting for clients to read them, which is the limit");
     }
     if (memory.handoffs().isFull() && exchange.isWrite() && yieldsMemory(exchange)) {
       return Problem.of(
-          HttpResponseStatus.TOO_MANY_REQUESTS,
+          ErrorCode.TOO_MANY_REQUESTS,
           "writes arrive faster than the leader takes them, and fill their share of memory");
     }
     return null;
@@ -128,7 +127,8 @@ public final class NodeLoad {
     }
     response.release();
     return exchange.refusal(
-        Problem.unavailable("this node's memory for large responses is exhausted; retry later")
-            .countedAs(RequestOutcome.ANSWERS_FULL));
+        Problem.of(
+            ErrorCode.ANSWERS_FULL,
+            "this node's memory for large responses is exhausted; retry later"));
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.replication.api;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** A part of what a watch sends to its client. */
@@ -28,7 +29,8 @@ public sealed interface WatchPart {
    * The last part.
    *
    * @param resume all matching writes through it were sent
-   * @param reason why the watch ends, one clause
+   * @param code why the watch ends
+   * @param reason the same for people, in one clause
    */
-  record Cut(Revision resume, String reason) implements WatchPart {}
+  record Cut(Revision resume, ErrorCode code, String reason) implements WatchPart {}
 }

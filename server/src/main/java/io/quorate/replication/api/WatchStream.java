@@ -1,5 +1,6 @@
 package io.quorate.replication.api;
 
+import io.quorate.error.ErrorCode;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -17,7 +18,7 @@ public interface WatchStream {
   CompletionStage<WatchPart> next();
 
   /** Ends the watch with a {@link WatchPart.Cut}, after any event in progress. */
-  void end(String reason);
+  void end(ErrorCode code, String reason);
 
   /** Closes the watch, because nobody reads any more. An outstanding part may never come. */
   void close();

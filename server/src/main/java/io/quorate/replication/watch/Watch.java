@@ -8,6 +8,7 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.FeedBatch;
 import io.quorate.core.feed.FeedWaits;
 import io.quorate.core.feed.WatchedKeys;
+import io.quorate.error.ErrorCode;
 import io.quorate.process.Fatal;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Watch implements WatchStream {
+
+  private record Ending(ErrorCode code, String reason) {}
 
   private final EventLoop loop;
   private final Watches watches;
@@ -69,7 +72,7 @@ final class Watch implements WatchStream {
   private @Nullable CompletableFuture<WatchPart> requested;
 
   /** Why the watch must end; null while it may continue. */
-  private @Nullable String endReason;
+  private @Nullable Ending ending;
 
   private long sentNanos = System.nanoTime();
 
@@ -109,10 +112,10 @@ final class Watch implements WatchStream {
   }
 
   @Override
-  public void end(String reason) {
+  public void end(ErrorCode code, String reason) {
     onLoop(
         () -> {
-          endReason = reason;
+          ending = new Ending(code, reason);
           stopWaiting();
           watches.ready(this);
         });
@@ -157,10 +160,12 @@ final class Watch implements WatchStream {
       sendPiece(partial);
     } else if (watches.isLost(start)) {
       cutAtStart();
-    } else if (endReason != null) {
-      send(new WatchPart.Cut(after, endReason));
+    } else if (ending != null) {
+      send(new WatchPart.Cut(after, ending.code(), ending.reason()));
     } else if (feed.isFallingBehind(after, bestMargin)) {
-      send(new WatchPart.Cut(after, "the client reads more slowly than writes arrive"));
+      send(
+          new WatchPart.Cut(
+              after, ErrorCode.SLOW_READER, "the client reads more slowly than writes arrive"));
     } else {
       poll();
     }
@@ -172,7 +177,11 @@ final class Watch implements WatchStream {
    */
   private void cutAtStart() {
     stopWaiting();
-    send(new WatchPart.Cut(start, "the cluster was restored from a backup that lacks " + start));
+    send(
+        new WatchPart.Cut(
+            start,
+            ErrorCode.REVISION_LOST,
+            "the cluster was restored from a backup that lacks " + start));
   }
 
   private void poll() {
@@ -183,7 +192,10 @@ final class Watch implements WatchStream {
     }
     moveTo(found.reached());
     switch (found.kind()) {
-      case LOST -> send(new WatchPart.Cut(after, "this node no longer has all of the next writes"));
+      case LOST ->
+          send(
+              new WatchPart.Cut(
+                  after, ErrorCode.GONE, "this node no longer has all of the next writes"));
       case CAUGHT_UP -> waiter.await(after);
       case MORE -> watches.ready(this);
     }

@@ -8,6 +8,7 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.view.LeaderStatus;
+import io.quorate.error.ErrorCode;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.WatchStart;
 import java.util.ArrayList;
@@ -148,9 +149,9 @@ public final class Watches {
     Watch watch = new Watch(loop, this, feed, shared, after, keys, heartbeatNanos);
     open.add(watch);
     if (stopped) {
-      watch.end("this node is stopping");
+      watch.end(ErrorCode.STOPPING, "this node is stopping");
     } else if (core.view().removed()) {
-      watch.end(REMOVED);
+      watch.end(ErrorCode.REMOVED, REMOVED);
     }
     return new WatchStart.Started(watch, after);
   }
@@ -221,7 +222,7 @@ public final class Watches {
     }
     resumeStarting(nowNanos);
     if (core.view().removed()) {
-      List.copyOf(open).forEach(watch -> watch.end(REMOVED));
+      List.copyOf(open).forEach(watch -> watch.end(ErrorCode.REMOVED, REMOVED));
       return;
     }
     Revision now = core.feed().latest();
@@ -233,7 +234,7 @@ public final class Watches {
       open.stream()
           .filter(watch -> watch.ageNanos(nowNanos) > MIN_AGE_TO_CUT_NANOS)
           .toList()
-          .forEach(watch -> watch.end(NO_LEADER));
+          .forEach(watch -> watch.end(ErrorCode.NOT_LEADING, NO_LEADER));
     }
     if (!open.isEmpty()) {
       String held = nowNanos - heldSinceNanos < HELD_BACK_NOTICE_NANOS ? null : heldBack();
@@ -241,8 +242,8 @@ public final class Watches {
     }
   }
 
+  /** Clients before 1.6 recognize these comments by the words "held back". */
   private String heldBack() {
-
     LeaderStatus.Pending write =
         core.role() instanceof LeaderRole leading && leading.leader().servingState().isServing()
             ? leading.leader().writes().status().heldBackBy()
@@ -263,6 +264,6 @@ public final class Watches {
   public void stop() {
     stopped = true;
     resumeStarting(System.nanoTime());
-    List.copyOf(open).forEach(watch -> watch.end("this node is stopping"));
+    List.copyOf(open).forEach(watch -> watch.end(ErrorCode.STOPPING, "this node is stopping"));
   }
 }

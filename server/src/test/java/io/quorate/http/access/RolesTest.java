@@ -268,7 +268,9 @@ final class RolesTest {
 
     ReceivedResponse response = call(secured(), "writes-some", "POST", "/v1/writes?w=0", list);
 
-    assertThat(response.text()).contains("\"versions\":[null,1]");
+    assertThat(response.text())
+        .contains("\"versions\":[null,1]")
+        .contains("\"errors\":[{\"item\":1,\"code\":\"skipped\"}]");
     assertThat(leader.lastVersion()).isEqualTo(1);
   }
 

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.access.Client;
 import io.quorate.access.Credentials;
 import io.quorate.access.Secrets;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.Wire;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class ForwardedForTest {
             "GET", "/second", "", "Quorate-Forwarded: 192.0.2.7", "Padding: " + "x".repeat(3_000)));
     Exchange second = exchanges.get(1);
 
-    second.refuse(Problem.unavailable("timed out"));
+    second.refuse(Problem.of(ErrorCode.QUEUE_TIMEOUT, "timed out"));
     wire.runTasks();
     wire.channel.close();
 

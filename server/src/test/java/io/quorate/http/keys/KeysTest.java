@@ -186,6 +186,7 @@ final class KeysTest {
     assertThat(wire.put("/v1/kv/k?w=6", "v").text())
         .isEqualTo(
             "{\"type\":\"about:blank\",\"title\":\"Bad Request\",\"status\":400,"
+                + "\"code\":\"bad_request\","
                 + "\"detail\":\"w=6: w takes 0 to 5, auto, majority or all\","
                 + "\"outcome\":\"not_applied\"}");
   }

@@ -9,6 +9,7 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.HttpChannelInitializer;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -60,7 +61,8 @@ final class WatchActionTest {
             """);
     leader.node.watch.emit(
         new WatchPart.Alive(new Revision(3, 17), "held back by 3.18, 1 of 2 followers"));
-    assertThat(received()).contains(": held back by 3.18, 1 of 2 followers\nid: 3.17\n\n");
+    assertThat(received())
+        .contains(": held back by 3.18, 1 of 2 followers\nid: 3.17\ncode: held_back\n\n");
   }
 
   @Test
@@ -94,9 +96,11 @@ final class WatchActionTest {
   @Test
   void cutEndsTheWatchAndItsConnection() {
     wire.send(Wire.request("GET", WATCH, "") + Wire.request("GET", "/livez", ""));
-    leader.node.watch.emit(new WatchPart.Cut(new Revision(3, 16), "too slow"));
+    leader.node.watch.emit(
+        new WatchPart.Cut(new Revision(3, 16), ErrorCode.SLOW_READER, "too slow"));
     assertThat(received())
-        .contains("id: 3.16\nevent: cut\ndata: {\"resume\":\"3.16\",\"reason\":\"too slow\"}\n\n")
+        .contains(
+            "id: 3.16\nevent: cut\ndata: {\"resume\":\"3.16\",\"reason\":\"too slow\",\"code\":\"slow_reader\"}\n\n")
         .endsWith("\r\n0\r\n\r\n")
         .containsOnlyOnce("HTTP/1.1");
     assertThat(wire.isOpen()).isFalse();
@@ -119,7 +123,8 @@ final class WatchActionTest {
     wire.send(Wire.request("GET", WATCH, ""));
     HttpChannelInitializer.stop(wire.channel);
     assertThat(received())
-        .contains("{\"resume\":\"3.17\",\"reason\":\"this node is stopping\"}")
+        .contains(
+            "{\"resume\":\"3.17\",\"reason\":\"this node is stopping\",\"code\":\"stopping\"}")
         .endsWith("\r\n0\r\n\r\n");
     assertThat(wire.isOpen()).isFalse();
   }
@@ -144,7 +149,8 @@ final class WatchActionTest {
     assertThat(received()).contains("id: 3.17\n");
     assertThat(wire.isOpen()).isTrue();
     Wire second = wire.another().send(Wire.request("GET", WATCH, ""));
-    assertThat(received()).contains("event: cut\n", "another client needs the watch slot");
+    assertThat(received())
+        .contains("event: cut\n", "another client needs the watch slot", "too_many_watches");
     assertThat(wire.isOpen()).isFalse();
     assertThat(new String(second.received(), ISO_8859_1)).startsWith("HTTP/1.1 200 OK");
     Wire third = wire.another().send(Wire.request("GET", WATCH, ""));

@@ -113,9 +113,10 @@ final class ResponseBytesTest {
     assertThat(received())
         .isEqualTo(
             "HTTP/1.1 404 Not Found\r\ncontent-type: application/problem+json\r\n"
-                + "vary: accept\r\ncontent-length: 109\r\n"
+                + "vary: accept\r\ncontent-length: 130\r\n"
                 + KEEP_ALIVE_HEADERS
                 + "{\"type\":\"about:blank\",\"title\":\"Not Found\",\"status\":404,"
+                + "\"code\":\"no_such_key\","
                 + "\"detail\":\"this node has no such key\",\"revision\":\"1.0\"}");
     wire.send(
         "PUT /v1/kv/k HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n");

@@ -3,12 +3,12 @@ package io.quorate.http.keys.batch;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.WriteLists;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.ValidationErrors;
 import java.io.CharConversionException;
@@ -94,7 +94,7 @@ final class BatchParser {
     long maxBytes = (long) maxValueBytes + SLACK_BYTES;
     if (bytes > maxBytes) {
       errors.add(
-          HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+          ErrorCode.TOO_LARGE,
           "the batch has "
               + bytes
               + " bytes: keys, values and "

@@ -3,6 +3,7 @@ package io.quorate.http.keys.batch;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.WriteResult;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -32,6 +33,9 @@ record ListResponses(Exchange request, int items) implements WriteResponder.Resp
     json.writeNumberField("version", write.revision().version());
     json.writeNumberField("acks", write.acknowledgements());
     json.writeNumberField("required", write.writeQuorum());
+    if (!skipped.isEmpty()) {
+      JsonText.array(json, "errors", skipped, ListResponses::writeSkipped);
+    }
     json.writeArrayFieldStart("versions");
     long version = write.revision().version() - applied;
     for (int item = 0, nextSkipped = 0; item < items; item++) {
@@ -48,6 +52,12 @@ record ListResponses(Exchange request, int items) implements WriteResponder.Resp
       json.writeNumber(sum);
     }
     json.writeEndArray();
+  }
+
+  /** A receipt does not hold the cause, and a retry must get the same response. */
+  private static void writeSkipped(JsonGenerator json, int index) throws IOException {
+    json.writeNumberField("item", index + 1);
+    json.writeStringField("code", ErrorCode.SKIPPED.label());
   }
 
   @Override

@@ -2,10 +2,10 @@ package io.quorate.http.keys.read;
 
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
@@ -57,10 +57,10 @@ public final class FollowerRead implements Action {
   }
 
   public static Problem notCaughtUp(Replica replica) {
-    return Problem.unavailable(
-            replica instanceof FollowerReplica follower && follower.isRemoved()
-                ? "this node was removed from its cluster"
-                : "this follower has not caught up with its leader since its start or its last full resync")
-        .countedAs(RequestOutcome.NOT_LEVEL);
+    return replica instanceof FollowerReplica follower && follower.isRemoved()
+        ? Problem.of(ErrorCode.REMOVED, "this node was removed from its cluster")
+        : Problem.of(
+            ErrorCode.NOT_LEVEL,
+            "this follower has not caught up with its leader since its start or its last full resync");
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -57,7 +58,7 @@ public final class KeyResponses {
   private static Problem preconditionFailed(Condition condition, @Nullable Entry entry) {
     Problem problem =
         Problem.of(
-            HttpResponseStatus.PRECONDITION_FAILED,
+            ErrorCode.CONDITION_UNMET,
             "the key does not meet the condition on this node"
                 + (condition.matchIsWeak() ? WriteResponses.WEAK_TAG : ""));
     return entry == null || entry.isTombstone() ? problem : problem.etag(entry.revision());
@@ -66,9 +67,9 @@ public final class KeyResponses {
   private static Response of(Exchange exchange, Key key, @Nullable Entry entry, Store store) {
     byte[] value = entry == null ? null : entry.value();
     if (entry == null || value == null) {
-      // Clients recognize an absent key by the words "no such key". The revision is no entity tag,
-      // because a client could take that for the revision of a value.
-      return Problem.notFound("this node has no such key")
+      // Clients before 1.6 recognize an absent key by the words "no such key". The revision is no
+      // entity tag, because a client could take that for the revision of a value.
+      return Problem.of(ErrorCode.NO_SUCH_KEY, "this node has no such key")
           .revision("revision", store.absentAt(entry))
           .toResponse()
           .with(VARY);

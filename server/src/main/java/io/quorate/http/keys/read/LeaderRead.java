@@ -4,11 +4,11 @@ import io.quorate.core.data.Key;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Presence;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
@@ -125,7 +125,8 @@ public final class LeaderRead implements Action {
     long deadlineNanos = deadlineNanos(exchange, leader);
     if (deadlineNanos - nowNanos <= 0) {
       exchange.refuse(
-          Problem.unavailable(
+          Problem.of(
+              ErrorCode.EXPIRY_UNCONFIRMED,
               "a value has expired, but its delete or renewal was not confirmed in time; check the followers and the leader's disk, or read with consistency=local"));
       return;
     }
@@ -195,10 +196,13 @@ public final class LeaderRead implements Action {
 
   /** Returns the 503 for a read that this serving state does not allow. */
   private static Problem refused(ServingState serving) {
-    return Problem.unavailable(serving.describe())
-        .countedAs(
-            serving == ServingState.Basic.READ_LEASE_EXPIRED
-                ? RequestOutcome.NO_LEASE
-                : RequestOutcome.NOT_LEADING);
+    return Problem.of(codeOf(serving), serving.describe());
+  }
+
+  /** Returns the code for a read that this serving state does not allow. */
+  public static ErrorCode codeOf(ServingState serving) {
+    return serving == ServingState.Basic.READ_LEASE_EXPIRED
+        ? ErrorCode.NO_LEASE
+        : ErrorCode.NOT_LEADING;
   }
 }

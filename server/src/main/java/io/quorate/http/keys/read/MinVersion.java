@@ -1,12 +1,11 @@
 package io.quorate.http.keys.read;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
 import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.QueryParameter;
@@ -68,16 +67,14 @@ public record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
   private static Problem missing(VersionWaitOutcome reached, Revision revision) {
     if (reached == VersionWaitOutcome.LOST) {
       return Problem.of(
-          HttpResponseStatus.GONE,
+          ErrorCode.REVISION_LOST,
           "min_version="
               + revision
               + " was lost when the cluster was restored from an older backup; read without it");
     }
     return reached == VersionWaitOutcome.TOO_MANY_WAITERS
-        ? Problem.unavailable("too many reads are waiting for a min_version already")
+        ? Problem.of(ErrorCode.BUSY, "too many reads are waiting for a min_version already")
         : Problem.of(
-                HttpResponseStatus.GATEWAY_TIMEOUT,
-                "this node did not reach min_version=" + revision + " in time")
-            .countedAs(RequestOutcome.NOT_REACHED);
+            ErrorCode.NOT_REACHED, "this node did not reach min_version=" + revision + " in time");
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.http.keys.write;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.Client;
 import io.quorate.audit.WriteOrigin;
 import io.quorate.core.data.Refusal;
@@ -9,6 +8,7 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.store.Store;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
@@ -185,8 +185,7 @@ public final class WaitingRequest implements WriteOrigin, WaitingWrite.Listener 
   public void onPollEnded() {
     String detail =
         "the write is still waiting; to keep its place, send it again now with this ticket";
-    onConnection(
-        () -> refuse(Problem.of(HttpResponseStatus.PRECONDITION_FAILED, detail).flag("queued")));
+    onConnection(() -> refuse(Problem.of(ErrorCode.STILL_QUEUED, detail).flag("queued")));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.quorate.http.keys.write;
 
 import io.quorate.access.Login;
 import io.quorate.core.data.Revision;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -30,7 +31,8 @@ public final class WriteReports implements Action {
     Optional<Revision> revision = Parameters.revision(text);
     if (revision.isEmpty()) {
       exchange.refuse(
-          Problem.notFound(
+          Problem.of(
+              ErrorCode.NOT_FOUND,
               PercentEncoding.excerpt(text)
                   + " is not a valid revision; use epoch.version, such as 1.42"));
       return;
@@ -45,13 +47,14 @@ public final class WriteReports implements Action {
                 found.filter(report -> report.key().isInternal() || login.covers(report.key()))));
   }
 
-  /** The Java client recognizes an unknown write by the words "was never". */
+  /** Java clients before 1.6 recognize an unknown write by the words "was never". */
   private static Response toResponse(Revision revision, Optional<WriteReport> found) {
     return found
         .map(report -> Response.json(json(report)))
         .orElseGet(
             () ->
-                Problem.notFound(
+                Problem.of(
+                        ErrorCode.NO_SUCH_WRITE,
                         "version "
                             + revision
                             + " was never assigned by this leader, or is no longer remembered")

@@ -10,10 +10,10 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Store;
+import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.JsonText;
@@ -64,7 +64,8 @@ public final class WriteResponses {
   /** Wraps a format for a write whose only condition is that its key exists. */
   static WriteResponder.ResponseFormat absentIsNotFound(WriteResponder.ResponseFormat delegate) {
     return delegate.replacing(
-        Refusal.Kind.CONDITION_UNMET, () -> Problem.notFound("there is no such key"));
+        Refusal.Kind.CONDITION_UNMET,
+        () -> Problem.of(ErrorCode.NO_SUCH_KEY, "there is no such key"));
   }
 
   /**
@@ -87,30 +88,9 @@ public final class WriteResponses {
    * @param weak whether the condition has weak tags, which matters only if the condition failed
    */
   public static Problem refused(Refusal refusal, Exchange exchange, boolean weak) {
-    HttpResponseStatus status =
-        switch (refusal.kind()) {
-          case MOVED ->
-              refusal.location() == null
-                  ? HttpResponseStatus.SERVICE_UNAVAILABLE
-                  : HttpResponseStatus.TEMPORARY_REDIRECT;
-          case CONDITION_UNMET, NO_SUCH_LEASE -> HttpResponseStatus.PRECONDITION_FAILED;
-          case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED, LEASE_CONFLICT -> HttpResponseStatus.CONFLICT;
-          case RESULTS_TOO_LARGE, TOO_MANY_LEASED_KEYS ->
-              HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
-          case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
-          case SEQUENCE_SUPERSEDED, SEQUENCE_EXPIRED, SEQUENCE_AHEAD, SEQUENCE_UNSUPPORTED ->
-              HttpResponseStatus.CONFLICT;
-          // The quorum was valid when the request was parsed, but a node has since been removed.
-          case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
-          case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN, QUEUE_TIMEOUT ->
-              HttpResponseStatus.SERVICE_UNAVAILABLE;
-          case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> HttpResponseStatus.TOO_MANY_REQUESTS;
-          case STORE_FULL, DISK_FULL -> HttpResponseStatus.INSUFFICIENT_STORAGE;
-        };
     boolean namesWeakTag = weak && refusal.kind() == Refusal.Kind.CONDITION_UNMET;
     Problem problem =
-        Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
-            .countedAs(outcomeOf(refusal));
+        Problem.of(codeOf(refusal), namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason());
     switch (refusal.kind()) {
       case NOT_A_NUMBER -> problem.text("counter", "not_a_number");
       case OVERFLOW -> problem.text("counter", "overflow");
@@ -138,25 +118,32 @@ public final class WriteResponses {
         : problem.etag(revision);
   }
 
-  private static RequestOutcome outcomeOf(Refusal refusal) {
+  private static ErrorCode codeOf(Refusal refusal) {
     return switch (refusal.kind()) {
-      case MOVED ->
-          refusal.location() == null ? RequestOutcome.NOT_LEADING : RequestOutcome.REDIRECTED;
-      case IMPOSSIBLE_QUORUM, QUEUE_TIMEOUT -> RequestOutcome.UNAVAILABLE;
-      case NOT_LEADING -> RequestOutcome.NOT_LEADING;
-      case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
-      case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
-      case NOT_A_NUMBER, OVERFLOW, UNSUPPORTED, LEASE_CONFLICT -> RequestOutcome.CONFLICT;
-      case RESULTS_TOO_LARGE, TOO_MANY_LEASED_KEYS -> RequestOutcome.TOO_LARGE;
-      case OTHER_PAYLOAD -> RequestOutcome.BAD_REQUEST;
-      case SEQUENCE_SUPERSEDED -> RequestOutcome.SEQUENCE_SUPERSEDED;
-      case SEQUENCE_EXPIRED -> RequestOutcome.SEQUENCE_EXPIRED;
-      case SEQUENCE_AHEAD -> RequestOutcome.SEQUENCE_AHEAD;
-      case SEQUENCE_UNSUPPORTED -> RequestOutcome.SEQUENCE_UNSUPPORTED;
-      case STORE_FULL -> RequestOutcome.STORE_FULL;
-      case DISK_FULL -> RequestOutcome.DISK_FULL;
-      case CONDITION_UNMET, NO_SUCH_LEASE -> RequestOutcome.CONDITION_UNMET;
-      case CONDITION_UNCERTAIN -> RequestOutcome.CONDITION_UNCERTAIN;
+      case MOVED -> refusal.location() == null ? ErrorCode.NOT_LEADING : ErrorCode.REDIRECTED;
+      case NOT_LEADING -> ErrorCode.NOT_LEADING;
+      // The quorum was valid when the request was parsed, but a node has since been removed.
+      case IMPOSSIBLE_QUORUM -> ErrorCode.QUORUM_IMPOSSIBLE;
+      case TOO_FEW_CONNECTED -> ErrorCode.TOO_FEW_CONNECTED;
+      case TOO_MANY_WAITING -> ErrorCode.TOO_MANY_WAITING;
+      case QUEUE_TIMEOUT -> ErrorCode.QUEUE_TIMEOUT;
+      case STORE_FULL -> ErrorCode.STORE_FULL;
+      case DISK_FULL -> ErrorCode.DISK_FULL;
+      case CONDITION_UNMET -> ErrorCode.CONDITION_UNMET;
+      case CONDITION_UNCERTAIN -> ErrorCode.CONDITION_UNCERTAIN;
+      case NOT_A_NUMBER -> ErrorCode.NOT_A_NUMBER;
+      case OVERFLOW -> ErrorCode.OVERFLOW;
+      case RESULTS_TOO_LARGE -> ErrorCode.RESULTS_TOO_LARGE;
+      case NO_SUCH_LEASE -> ErrorCode.NO_SUCH_LEASE;
+      case LEASE_CONFLICT -> ErrorCode.LEASE_CONFLICT;
+      case TOO_MANY_LEASED_KEYS -> ErrorCode.TOO_MANY_LEASED_KEYS;
+      case UNSUPPORTED -> ErrorCode.FEATURE_UNAVAILABLE;
+      case OTHER_PAYLOAD -> ErrorCode.IDEMPOTENCY_KEY_REUSED;
+      case TOO_MANY_RECEIPTS -> ErrorCode.TOO_MANY_IDEMPOTENCY_KEYS;
+      case SEQUENCE_SUPERSEDED -> ErrorCode.SEQUENCE_SUPERSEDED;
+      case SEQUENCE_EXPIRED -> ErrorCode.SEQUENCE_EXPIRED;
+      case SEQUENCE_AHEAD -> ErrorCode.SEQUENCE_AHEAD;
+      case SEQUENCE_UNSUPPORTED -> ErrorCode.SEQUENCE_UNSUPPORTED;
     };
   }
 
@@ -173,7 +160,7 @@ public final class WriteResponses {
     return withDetails(
             write,
             Problem.of(
-                HttpResponseStatus.GATEWAY_TIMEOUT,
+                ErrorCode.UNCONFIRMED,
                 "the write timed out with "
                     + write.acknowledgements()
                     + " of "
@@ -196,10 +183,10 @@ public final class WriteResponses {
   private static Response unknown(WriteResult write) {
     return withDetails(
             write,
-            Problem.unavailable(
+            Problem.of(
+                ErrorCode.OUTCOME_UNKNOWN,
                 "this node stopped leading before the quorum confirmed the write; the write may or may not survive"),
             Problem.Outcome.UNKNOWN)
-        .countedAs(RequestOutcome.UNKNOWN)
         .toResponse();
   }
 

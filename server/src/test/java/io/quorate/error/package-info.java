@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.error;
+
+import org.jspecify.annotations.NullMarked;
