@@ -41,7 +41,8 @@ def emit(message: Message) -> None:
 
 
 def describe(error: BaseException) -> Message:
-    return {"error": ERRORS.get(type(error), "other"), "message": f"{type(error).__name__}: {error}"}
+    code = {"code": error.code} if isinstance(error, quorate.QuorateError) and error.code else {}
+    return {"error": ERRORS.get(type(error), "other"), "message": f"{type(error).__name__}: {error}", **code}
 
 
 def changes(events: list[quorate.Event]) -> list[Message]:

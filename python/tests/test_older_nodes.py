@@ -37,6 +37,19 @@ class OlderNodes(FakeNodeCase):
             lock.write(quorate.Op.put("k", "v"))
         self.assertEqual(json.loads(self.node.requests[2].body)[1], {"op": "check", "key": "job", "if_match": "1.7"})
 
+    def test_a_code_is_inferred_only_if_the_node_sends_none(self) -> None:
+        cases: list[tuple[dict[str, object], str | None]] = [
+            ({"status": 404, "detail": "this node has no such key"}, "no_such_key"),
+            ({"status": 400, "detail": "Idempotency-Key: has a space"}, "sequence_unsupported"),
+            ({"status": 409, "counter": "overflow"}, "overflow"),
+            ({"status": 412, "queued": True}, "still_queued"),
+            ({"status": 412, "detail": "there is no such key"}, None),
+            ({"status": 404, "detail": "no route", "code": 7}, None),
+            ({"status": 404, "detail": "nothing at /no such key", "code": "not_found"}, "not_found"),
+        ]
+        for fields, code in cases:
+            self.assertEqual(quorate.RejectedError("refused", fields).code, code)
+
 
 class AsyncOlderNodes(WithAsyncClient, OlderNodes):
     pass

@@ -1,6 +1,7 @@
 /** What a call throws. The class says whether a write may have been applied. */
 
 import { brand } from "./brand.js";
+import { inferCode } from "./older-nodes.js";
 
 interface Details {
   readonly problem?: Readonly<Record<string, unknown>> | undefined;
@@ -16,9 +17,16 @@ export class QuorateError extends Error {
   /** The node's problem document, or an empty object. */
   readonly problem: Readonly<Record<string, unknown>>;
 
+  /**
+   * The cause that the node has named, such as `disk_full`. Later nodes may send new codes. A code describes one
+   * attempt, so only the class says whether the call may have been applied.
+   */
+  readonly code: string | undefined;
+
   constructor(message: string, { problem = {}, cause }: Details = {}) {
     super(message, cause === undefined ? {} : { cause });
     this.problem = problem;
+    this.code = codeOf(problem);
   }
 }
 
@@ -80,6 +88,10 @@ export class HistoryGoneError extends RejectedError {
 function identify(type: { readonly prototype: Error }, name: string): void {
   type.prototype.name = name;
   brand(type, name);
+}
+
+export function codeOf(problem: Readonly<Record<string, unknown>>): string | undefined {
+  return typeof problem.code === "string" ? problem.code : inferCode(problem);
 }
 
 export function closedError(): UnavailableError {

@@ -9,6 +9,7 @@ import {
   type Lease,
   type Lock,
   Op,
+  QuorateError,
   type Registration,
   type Watch,
   type WatchEvent,
@@ -67,7 +68,8 @@ function emit(message: object): void {
 }
 
 function describe(error: unknown): object {
-  return { error: (error instanceof Error && ERRORS[error.name]) || "other", message: String(error) };
+  const code = error instanceof QuorateError ? error.code : undefined;
+  return { error: (error instanceof Error && ERRORS[error.name]) || "other", message: String(error), code };
 }
 
 function changes(events: readonly WatchEvent[]): object[] {

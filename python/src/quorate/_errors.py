@@ -4,13 +4,25 @@ from __future__ import annotations
 
 from typing import Any
 
+from ._older_nodes import infer_code
+
+
+def code_of(problem: dict[str, Any]) -> str | None:
+    code = problem.get("code")
+    return code if isinstance(code, str) else infer_code(problem)
+
 
 class QuorateError(Exception):
-    """A call has failed. `problem` is the node's problem document, or empty."""
+    """A call has failed. `problem` is the node's problem document, or empty.
+
+    `code` is the cause that the node has named, such as "disk_full", or None. Later nodes may send new codes. A code
+    describes one attempt, so only the class says whether the call may have been applied.
+    """
 
     def __init__(self, message: str, problem: dict[str, Any] | None = None) -> None:
         super().__init__(message)
         self.problem = problem or {}
+        self.code = code_of(self.problem)
 
 
 class UnknownOutcomeError(QuorateError):

@@ -188,7 +188,7 @@ class Acquisition implements Resource {
       this.#permits.onResponse();
     }
     this.#permits.endStart();
-    if (!problem.queued) {
+    if (error.code !== "still_queued") {
       await sleep(RETRY_MS, this.#scope.signal);
     }
   }

@@ -35,12 +35,12 @@ export function statusOf(error: unknown): number {
 
 /** A gateway or an unknown path also gives 404. */
 export function isAbsentKey(error: unknown): error is RejectedError & { problem: { status: 404 } } {
-  return error instanceof RejectedError && statusOf(error) === 404 && error.message.includes("no such key");
+  return error instanceof RejectedError && statusOf(error) === 404 && error.code === "no_such_key";
 }
 
 /** Whether the leader has had no capacity for a waiting write. */
 export function isQueueFull(error: unknown): boolean {
-  return error instanceof QuorateError && statusOf(error) === 429 && !error.problem.too_many_idempotency_keys;
+  return error instanceof QuorateError && statusOf(error) === 429 && error.code !== "too_many_idempotency_keys";
 }
 
 function isProblem({ status, contentType, json }: Reply): boolean {

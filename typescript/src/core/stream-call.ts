@@ -6,7 +6,6 @@ import { asRevision, type Revision } from "../values.js";
 import { Call } from "./call.js";
 import type { Calls } from "./calls.js";
 import type { Route } from "./probe.js";
-import { statusOf } from "./refusals.js";
 import { getRequest, type Request } from "./requests.js";
 import type { Scope } from "./scope.js";
 import { type Filter, Stream } from "./stream.js";
@@ -104,7 +103,7 @@ class StreamCall extends Call<Stream> {
   #note(refusal: QuorateError, route: Route): boolean {
     if (refusal instanceof HistoryGoneError) {
       this.#gone = refusal;
-    } else if (statusOf(refusal) === 503 && refusal.message.includes("watches are open")) {
+    } else if (refusal.code === "too_many_watches") {
       this.#full = refusal;
     } else {
       return false;

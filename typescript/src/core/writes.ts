@@ -1,6 +1,6 @@
 /** Applies a write at most once, and decides what is known about its outcome. */
 
-import { ConditionFailedError, RejectedError } from "../errors.js";
+import { codeOf, ConditionFailedError, RejectedError } from "../errors.js";
 import type { Json } from "../json.js";
 import { randomId } from "../text.js";
 import { type Item, needsRevision } from "./item.js";
@@ -69,16 +69,17 @@ export class Write {
 
   /** Returns whether the node has refused only the idempotency key, so that another attempt may succeed. */
   correctKey(problem: Json): boolean {
-    if (problem.too_many_idempotency_keys) {
+    const code = codeOf(problem);
+    if (code === "too_many_idempotency_keys") {
       // A `fetch` that resends would apply a write without a key twice.
       if (!this.#isInDoubt && !this.#mayResend) {
         this.#keyKind = "none";
       }
       return true;
     }
-    if (typeof problem.time_ms === "number" && "sequence" in problem) {
+    if ((code === "sequence_ahead" || code === "sequence_expired") && typeof problem.time_ms === "number") {
       this.#takeSlot().clockOffset = problem.time_ms - Date.now();
-    } else if (problem.sequence === "unsupported" || String(problem.detail).startsWith("Idempotency-Key:")) {
+    } else if (code === "sequence_unsupported") {
       this.#keyKind = "random";
     } else {
       return false;
@@ -93,7 +94,7 @@ export class Write {
   isSettledBy(error: unknown): boolean {
     if (this.#isInDoubt) {
       // A late copy could still be applied, unless it needs a revision that has passed for good.
-      const failed = error instanceof ConditionFailedError && !error.problem.no_such_lease && this.items[error.index];
+      const failed = error instanceof ConditionFailedError && error.code !== "no_such_lease" && this.items[error.index];
       return failed ? needsRevision(failed) : false;
     }
     if (this.#mayResend) {

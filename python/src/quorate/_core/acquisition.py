@@ -85,7 +85,7 @@ class Acquisition:
                 return await self._top_up(grant)
             except (ConditionFailedError, UnknownOutcomeError) as error:
                 self._on_not_granted(error, left)
-                if not error.problem.get("queued"):
+                if error.code != "still_queued":
                     await self._runtime.sleep(RETRY_SECONDS)
 
     async def _poll(self, left: float) -> Grant:

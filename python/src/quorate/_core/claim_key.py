@@ -8,9 +8,9 @@ from typing import Literal, NamedTuple
 from uuid import UUID
 
 from .._errors import ConditionFailedError, RejectedError
+from .._older_nodes import is_from_older_release
 from .._operations import Duration, Op, Quorum, checked_key, seconds
 from .._values import BatchResult, Entry, Revision, WriteResult
-from .refusals import is_from_older_release
 from .requests import single_request
 from .scope import Scope
 from .store import Store

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 from .._errors import ConditionFailedError, HistoryGoneError, QuorateError, RejectedError, UnavailableError
+from .._older_nodes import is_from_older_release
 from .http import Response
 from .urls import Endpoint
 from .writes import Write
@@ -13,10 +13,6 @@ from .writes import Write
 TRANSIENT = (307, 408, 429, 500, 502, 503, 504)
 PROXY_REFUSALS = (400, 401, 403, 407, 413, 414, 431)
 OUTCOMES = ("not_applied", "unconfirmed", "unknown")
-FROM_OLDER_RELEASE = re.compile(
-    r"^limit=ranged:|^ttl=lease:|^ttl=graced:\d{1,12}ms|op takes put or delete"
-    r"|: (if_value\w*|ttl_if_new|grace|lease|amount) is not a field of an item"
-)
 
 
 def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> QuorateError:
@@ -35,18 +31,14 @@ def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> Quor
     return {410: HistoryGoneError, 412: ConditionFailedError}.get(status, RejectedError)(problem["detail"], problem)
 
 
-def is_from_older_release(problem: dict[str, Any]) -> bool:
-    return problem.get("status") == 400 and bool(FROM_OLDER_RELEASE.search(problem["detail"]))
-
-
 def is_absent_key(error: QuorateError) -> bool:
     """A gateway or an unknown path also gives 404."""
-    return error.problem.get("status") == 404 and "no such key" in str(error)
+    return error.problem.get("status") == 404 and error.code == "no_such_key"
 
 
 def is_queue_full(error: QuorateError) -> bool:
     """Whether the leader has had no capacity for a waiting write."""
-    return error.problem.get("status") == 429 and not error.problem.get("too_many_idempotency_keys")
+    return error.problem.get("status") == 429 and error.code != "too_many_idempotency_keys"
 
 
 def _is_problem(response: Response, problem: dict[str, Any]) -> bool:

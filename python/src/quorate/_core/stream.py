@@ -152,7 +152,7 @@ class _StreamCall(Call[Response]):
         """Returns whether the refusal concerns only that node's watches."""
         if isinstance(refusal, HistoryGoneError):
             self._gone = refusal
-        elif refusal.problem.get("status") == 503 and "watches are open" in refusal.problem["detail"]:
+        elif refusal.code == "too_many_watches":
             self._limit = refusal
         else:
             return False

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from .._errors import ConditionFailedError, QuorateError
+from .._errors import ConditionFailedError, QuorateError, code_of
 from .._operations import Op
 from .ports import Runtime
 from .probe import Route
@@ -57,11 +57,12 @@ class Write:
 
     def correct_key(self, problem: dict[str, Any]) -> bool:
         """Returns whether the node has refused only the idempotency key, so that another attempt may succeed."""
-        if problem.get("too_many_idempotency_keys"):
+        code = code_of(problem)
+        if code == "too_many_idempotency_keys":
             self._keys_refused = not self.in_doubt
-        elif "time_ms" in problem and "sequence" in problem:
+        elif code in ("sequence_ahead", "sequence_expired") and "time_ms" in problem:
             self._take_slot().clock_offset_ms = problem["time_ms"] - self._runtime.wall_clock_ms()
-        elif problem.get("sequence") == "unsupported" or problem["detail"].startswith("Idempotency-Key:"):
+        elif code == "sequence_unsupported":
             self._sequences_refused = True
         else:
             return False
@@ -73,7 +74,7 @@ class Write:
         """A late copy could still be applied, unless it needs a revision that has passed for good."""
         if not self.in_doubt:
             return True
-        if not isinstance(error, ConditionFailedError) or error.problem.get("no_such_lease") or not self.operations:
+        if not isinstance(error, ConditionFailedError) or error.code == "no_such_lease" or not self.operations:
             return False
         return self.operations[error.index]._needs_revision()
 

@@ -1,11 +1,13 @@
 package io.quorate.client;
 
+import io.quorate.client.call.ErrorCodes;
+import org.jspecify.annotations.Nullable;
+
 /** The condition of a write does not hold. */
 public final class ConditionFailedException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
   private final int index;
-  private final boolean leaseMissing;
 
   /** For the operation at this {@link #index}. */
   public ConditionFailedException(String message, int index) {
@@ -14,8 +16,12 @@ public final class ConditionFailedException extends NotAppliedException {
 
   /** For the operation at this {@link #index}, whose lease may be the cause. */
   public ConditionFailedException(String message, int index, boolean leaseMissing) {
-    super(message);
-    this.leaseMissing = leaseMissing;
+    this(message, index, leaseMissing ? ErrorCodes.NO_SUCH_LEASE : null);
+  }
+
+  /** For the operation at this {@link #index}, with the {@link #code} of a node's response. */
+  public ConditionFailedException(String message, int index, @Nullable String code) {
+    super(message, code);
     this.index = index;
   }
 
@@ -29,6 +35,6 @@ public final class ConditionFailedException extends NotAppliedException {
 
   /** Whether the operation has failed because its {@link Lease} does not exist. */
   public boolean isLeaseMissing() {
-    return leaseMissing;
+    return code().filter(ErrorCodes.NO_SUCH_LEASE::equals).isPresent();
   }
 }

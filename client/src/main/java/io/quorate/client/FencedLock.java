@@ -144,7 +144,7 @@ public final class FencedLock implements AutoCloseable {
         turns.onServed();
         if (failed.index() > 0) {
           throw new ConditionFailedException(
-              String.valueOf(failed.getMessage()), failed.index() - 1, failed.isLeaseMissing());
+              String.valueOf(failed.getMessage()), failed.index() - 1, failed.code().orElse(null));
         }
         // A renewal of unknown outcome may have changed the revision.
         Revision own = calls.ownRevision();

@@ -6,6 +6,6 @@ public final class LockLostException extends NotAppliedException {
 
   /** With a message that names the lock. */
   public LockLostException(String message) {
-    super(message);
+    super(message, null);
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** The call has changed nothing, and never will. */
 public abstract sealed class NotAppliedException extends QuorateException
     permits ConditionFailedException,
@@ -9,7 +11,7 @@ public abstract sealed class NotAppliedException extends QuorateException
         UnavailableException {
   private static final long serialVersionUID = 1;
 
-  NotAppliedException(String message) {
-    super(message);
+  NotAppliedException(String message, @Nullable String code) {
+    super(message, code);
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.client.call.Attempts;
 import io.quorate.client.call.Call;
 import io.quorate.client.call.DecodedResponse;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.call.Lane;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.http.JsonObject;
@@ -112,8 +113,9 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     }
     place.ticket = problem.getString("ticket", place.ticket);
     return switch (response.status()) {
-      case 412 -> problem.getBoolean("queued", false) ? NotGranted.STILL_QUEUED : NotGranted.HELD;
-      case 409 -> problem.getBoolean("unsupported", false) ? NotGranted.UNSUPPORTED : null;
+      case 412 ->
+          response.hasCode(ErrorCodes.STILL_QUEUED) ? NotGranted.STILL_QUEUED : NotGranted.HELD;
+      case 409 -> response.hasCode(ErrorCodes.FEATURE_UNAVAILABLE) ? NotGranted.UNSUPPORTED : null;
       case 429 -> NotGranted.QUEUE_FULL;
       default -> null;
     };

@@ -246,7 +246,8 @@ public final class QuorateClient implements AutoCloseable {
         throw deleted == 0
             ? failed
             : new UnknownOutcomeException(
-                "stopped after " + deleted + " keys: " + failed.getMessage());
+                "stopped after " + deleted + " keys: " + failed.getMessage(),
+                failed.code().orElse(null));
       }
     }
     return deleted;

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** A node has refused the request, and would do so again. */
 public final class RejectedException extends NotAppliedException {
   private static final long serialVersionUID = 1;
@@ -8,7 +10,12 @@ public final class RejectedException extends NotAppliedException {
 
   /** For a response with this HTTP status. */
   public RejectedException(int status, String message) {
-    super(message);
+    this(status, message, null);
+  }
+
+  /** For a response with this HTTP status and {@link #code}. */
+  public RejectedException(int status, String message, @Nullable String code) {
+    super(message, code);
     this.status = status;
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.client.http.Diagnosis;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster could not be reached, or could not serve the call before its deadline. */
 public final class UnavailableException extends NotAppliedException {
@@ -15,7 +16,12 @@ public final class UnavailableException extends NotAppliedException {
 
   /** With the likely cause. */
   public UnavailableException(String message, Diagnosis diagnosis) {
-    super(message);
+    this(message, diagnosis, null);
+  }
+
+  /** With the likely cause, and the {@link #code} of the last attempt. */
+  public UnavailableException(String message, Diagnosis diagnosis, @Nullable String code) {
+    super(message, code);
     this.diagnosis = diagnosis;
   }
 

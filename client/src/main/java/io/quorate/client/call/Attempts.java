@@ -35,6 +35,9 @@ public final class Attempts {
   /** Of the last failed attempt. */
   private @Nullable String problem;
 
+  /** Of the last failed attempt; null unless a node has named the cause. */
+  private @Nullable String code;
+
   private Diagnosis diagnosis = Diagnosis.TIMEOUT;
 
   /** Only a first attempt can go to a follower. */
@@ -130,6 +133,7 @@ public final class Attempts {
       abandonNode();
     }
     problem = route().url() + ": " + response.describe();
+    code = response.code();
     diagnosis = diagnose(response);
     // A node's redirect is routine behind a load balancer.
     if (status != 307 || !response.fromNode()) {
@@ -155,6 +159,7 @@ public final class Attempts {
   /** Records a refusal that the call itself handles, at the same node. */
   void onRefused(DecodedResponse response, boolean resendAtOnce) {
     problem = route().url() + ": " + response.describe();
+    code = response.code();
     diagnosis = Diagnosis.OTHER;
     skipPause = resendAtOnce;
   }
@@ -177,7 +182,7 @@ public final class Attempts {
     record(message, none.diagnosis());
     if (diagnosis == Diagnosis.UNAUTHORIZED) {
       if (!reloadToken()) {
-        throw new RejectedException(401, message);
+        throw new RejectedException(401, message, ErrorCodes.UNAUTHENTICATED);
       }
     } else if (none.isPermanent()) {
       throw unavailable();
@@ -186,6 +191,7 @@ public final class Attempts {
 
   private void record(String description, Diagnosis cause) {
     problem = description;
+    code = null;
     diagnosis = cause;
     log.add(description);
   }
@@ -208,6 +214,6 @@ public final class Attempts {
 
   UnavailableException unavailable() {
     return new UnavailableException(
-        Objects.requireNonNullElse(problem, "no node has responded in time"), diagnosis);
+        Objects.requireNonNullElse(problem, "no node has responded in time"), diagnosis, code);
   }
 }

@@ -46,7 +46,7 @@ public final class Caller {
     }
 
     private boolean isFinal(DecodedResponse response) throws WatchLimitException {
-      if (response.isWatchLimit()) {
+      if (response.hasCode(ErrorCodes.TOO_MANY_WATCHES)) {
         throw new WatchLimitException(route.url() + ": " + response.describe());
       }
       return attempts.accept(response);
@@ -70,7 +70,7 @@ public final class Caller {
           return null;
         }
         throw refusal.status() == 410
-            ? new HistoryGoneException(refusal.describe())
+            ? new HistoryGoneException(refusal.describe(), refusal.code())
             : refusal.rejected();
       }
     }

@@ -114,7 +114,7 @@ public final class Calls {
         response -> {
           if (response.status() == 412) {
             throw new ConditionFailedException(
-                response.describe(), (int) response.json().getLong("item", 1) - 1);
+                response.describe(), (int) response.json().getLong("item", 1) - 1, response.code());
           }
           for (JsonObject item : observe(response).getObjects("results")) {
             String revision = item.getString("revision");

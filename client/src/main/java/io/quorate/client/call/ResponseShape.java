@@ -61,11 +61,12 @@ public enum ResponseShape {
       return false;
     }
     // Gateways also send problem documents, and a node also has a 404 for an unknown path. Only the
-    // detail distinguishes these from an absent key or write.
+    // code distinguishes these from an absent key or write.
     return switch (this) {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
-      case VALUE -> response.status() != 404 || detail.contains("no such key");
-      case WRITE_STATUS -> response.status() != 404 || detail.contains(" was never ");
+      case VALUE -> response.status() != 404 || ErrorCodes.NO_SUCH_KEY.equals(ErrorCodes.of(json));
+      case WRITE_STATUS ->
+          response.status() != 404 || ErrorCodes.NO_SUCH_WRITE.equals(ErrorCodes.of(json));
       case BATCH_READ, KEY_PAGE, VALUE_PAGE, COUNT, WATCH_START, STATUS, STREAM -> true;
     };
   }

@@ -232,7 +232,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   public Request request(Attempts attempts) {
     checkSendable();
     if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
-      throw new RejectedException(409, DecodedResponse.TRANSACTIONS_UNSUPPORTED);
+      throw new RejectedException(409, OlderNodes.TRANSACTIONS_UNSUPPORTED);
     }
     Request plain = Access.get().applyQuorum(quorum, newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
@@ -257,7 +257,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     JsonObject json = response.json();
     if (response.fromNode() && response.status() == 200) {
       if (DecodedResponse.ignoresZones(raw)) {
-        throw unknown(DecodedResponse.ZONES_UNSUPPORTED);
+        throw unknown(OlderNodes.ZONES_UNSUPPORTED);
       }
       return result.apply(response);
     }
@@ -267,7 +267,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     }
     boolean isFinal = attempts.accept(response);
     if (!refused) {
-      doubt(response.describe());
+      doubt(response.describe(), response.code());
     }
     if (isFinal) {
       throw refusal(response);
@@ -278,23 +278,22 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   /** Returns whether only the idempotency key was refused, and another attempt is safe. */
   private boolean handleRefusedKey(DecodedResponse response, Attempts attempts) {
     JsonObject problem = response.json();
-    String reason = problem.getString("sequence", "");
     KeyKind before = kind;
     if (kind == KeyKind.RANDOM
-        && problem.getBoolean("too_many_idempotency_keys", false)
+        && response.hasCode(ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS)
         && (!inDoubt || guarded)) {
       keys.onRandomRefused();
       replaceKey(KeyKind.NONE);
     } else if (kind != KeyKind.SEQUENCED) {
       return false;
-    } else if (reason.equals("unsupported") || isFromEarlierRelease(response)) {
+    } else if (response.hasCode(ErrorCodes.SEQUENCE_UNSUPPORTED)) {
       keys.onSequenceRefused();
       attempts.abandonNode();
       // Another leader may have applied a copy in doubt, or may still do so.
       if (!inDoubt || guarded) {
         replaceKey(KeyKind.RANDOM);
       }
-    } else if (!reason.isEmpty() && problem.has("time_ms")) {
+    } else if (refusesTime(response) && problem.has("time_ms")) {
       keys.onClusterTime(problem.getLong("time_ms", 0));
       if (inDoubt) {
         return false;
@@ -307,8 +306,9 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     return true;
   }
 
-  private static boolean isFromEarlierRelease(DecodedResponse refusal) {
-    return refusal.status() == 400 && refusal.describe().startsWith("Idempotency-Key:");
+  private static boolean refusesTime(DecodedResponse refusal) {
+    return refusal.hasCode(ErrorCodes.SEQUENCE_AHEAD)
+        || refusal.hasCode(ErrorCodes.SEQUENCE_EXPIRED);
   }
 
   private void replaceKey(KeyKind next) {
@@ -319,14 +319,16 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
 
   private QuorateException refusal(DecodedResponse response) {
     int index = (int) response.json().getLong("item", 1) - 1;
-    boolean leaseMissing = response.json().getBoolean("no_such_lease", false);
+    boolean leaseMissing = response.hasCode(ErrorCodes.NO_SUCH_LEASE);
     // A refusal says nothing about an earlier attempt that is still on its way to the leader.
     if (response.status() == 412
         && (!inDoubt || (!untracked && !leaseMissing && failsForGood(index)))) {
-      return new ConditionFailedException(response.describe(), index, leaseMissing);
+      return new ConditionFailedException(response.describe(), index, response.code());
     }
     return inDoubt
-        ? unknown((response.fromNode() ? "a retry was refused: " : "") + response.describe())
+        ? unknown(
+            (response.fromNode() ? "a retry was refused: " : "") + response.describe(),
+            response.code())
         : response.rejected();
   }
 
@@ -337,15 +339,15 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   @Override
   public void onFailure(IOException failure) {
     if (!(failure instanceof NotSentException)) {
-      doubt(Transport.reason(failure));
+      doubt(Transport.reason(failure), null);
     }
   }
 
-  private void doubt(String reason) {
+  private void doubt(String reason, @Nullable String code) {
     inDoubt = true;
     untracked |= kind == KeyKind.NONE;
     if (!isRepeatable()) {
-      throw unknown(reason);
+      throw unknown(reason, code);
     }
   }
 
@@ -353,10 +355,16 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   public QuorateException outcome(QuorateException reason) {
     boolean settled =
         reason instanceof ConditionFailedException || reason instanceof UnknownOutcomeException;
-    return inDoubt && !settled ? unknown(String.valueOf(reason.getMessage())) : reason;
+    return inDoubt && !settled
+        ? unknown(String.valueOf(reason.getMessage()), reason.code().orElse(null))
+        : reason;
   }
 
   static UnknownOutcomeException unknown(String reason) {
-    return new UnknownOutcomeException("the write may or may not be applied: " + reason);
+    return unknown(reason, null);
+  }
+
+  private static UnknownOutcomeException unknown(String reason, @Nullable String code) {
+    return new UnknownOutcomeException("the write may or may not be applied: " + reason, code);
   }
 }

@@ -205,10 +205,13 @@ final class WriteGatherer {
   private static @Nullable Throwable copyOf(@Nullable Throwable failure) {
     if (failure instanceof UnavailableException unavailable) {
       return new UnavailableException(
-          String.valueOf(failure.getMessage()), unavailable.diagnosis());
+          String.valueOf(failure.getMessage()),
+          unavailable.diagnosis(),
+          unavailable.code().orElse(null));
     }
-    return failure instanceof UnknownOutcomeException
-        ? new UnknownOutcomeException(String.valueOf(failure.getMessage()))
+    return failure instanceof UnknownOutcomeException unknown
+        ? new UnknownOutcomeException(
+            String.valueOf(failure.getMessage()), unknown.code().orElse(null))
         : failure;
   }
 }

@@ -3,6 +3,8 @@ package io.quorate.client.watch;
 import io.quorate.client.Event;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Revision;
+import io.quorate.client.call.ErrorCodes;
+import io.quorate.client.call.OlderNodes;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
@@ -65,7 +67,8 @@ public final class EventReader {
         if (!Results.isRevision(id)) {
           throw new IOException("the watch has a malformed event ID");
         }
-        boolean heldBack = fields.getOrDefault(COMMENT, "").startsWith("held back");
+        String inferred = OlderNodes.inferCodeOfComment(fields.getOrDefault(COMMENT, ""));
+        boolean heldBack = ErrorCodes.HELD_BACK.equals(fields.getOrDefault("code", inferred));
         return new Step(List.of(), Revision.parse(id), !heldBack && !name.equals("cut"));
       }
     }

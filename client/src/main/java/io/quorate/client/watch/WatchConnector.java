@@ -93,7 +93,7 @@ final class WatchConnector {
       return new Start(Revision.parse(response.json().getString("after", "")), attempt.epoch());
     }
     if (response != null && response.status() == 410) {
-      throw new HistoryGoneException(response.describe());
+      throw new HistoryGoneException(response.describe(), response.code());
     }
     Source source = stream(attempt, filter.toGet(), after, false);
     if (source == null) {

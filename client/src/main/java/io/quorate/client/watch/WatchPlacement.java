@@ -7,11 +7,13 @@ import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.call.Caller;
 import io.quorate.client.call.DecodedResponse;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
 import io.quorate.client.call.WatchLimitException;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.cluster.WatchHosts;
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,7 +75,9 @@ final class WatchPlacement {
       UnavailableException noCapacity =
           new UnavailableException(
               "no node has capacity for the watch; raise MAX_WATCHES, or add nodes: "
-                  + search.full.getMessage());
+                  + search.full.getMessage(),
+              Diagnosis.OTHER,
+              ErrorCodes.TOO_MANY_WATCHES);
       noCapacity.initCause(search.gone);
       throw noCapacity;
     }

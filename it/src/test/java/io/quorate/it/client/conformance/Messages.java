@@ -11,6 +11,7 @@ import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
 import io.quorate.client.LockLostException;
 import io.quorate.client.PrefixCache;
+import io.quorate.client.QuorateException;
 import io.quorate.client.RejectedException;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.UnknownOutcomeException;
@@ -51,6 +52,9 @@ final class Messages {
   }
 
   static ObjectNode withError(ObjectNode message, Throwable failure) {
+    if (failure instanceof QuorateException call) {
+      call.code().ifPresent(code -> message.put("code", code));
+    }
     return message
         .put("error", ERRORS.getOrDefault(failure.getClass(), "other"))
         .put("message", failure.toString());
