@@ -30,8 +30,10 @@ final class BatchCommand extends WriteCommand {
     try {
       terminal.println(client.executeJson(items, quorum.get()).strip());
     } catch (ConditionFailedException failed) {
-      throw new CommandException(
-          ExitStatus.CONDITION_FAILED, "item " + (failed.index() + 1) + ": " + failed.getMessage());
+      throw CommandException.of(
+          ExitStatus.CONDITION_FAILED,
+          "item " + (failed.index() + 1) + ": " + failed.getMessage(),
+          failed);
     }
     return ExitStatus.OK;
   }

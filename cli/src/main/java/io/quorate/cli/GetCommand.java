@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -23,7 +24,9 @@ final class GetCommand extends ClientCommand {
             .orElseThrow(
                 () ->
                     new CommandException(
-                        ExitStatus.NOT_FOUND, "there is no key " + Formats.escaped(key)));
+                        ExitStatus.NOT_FOUND,
+                        "there is no key " + Formats.escaped(key),
+                        ErrorCodes.NO_SUCH_KEY));
     if (json.isSet()) {
       terminal.printJson(out -> Formats.writeEntry(out, entry, true));
     } else {

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.cli.job.Job;
 import io.quorate.client.FencedLock;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
@@ -100,6 +101,9 @@ final class LockCommand extends WriteCommand {
             + " is held, or the key has another use; try again later";
     return client
         .tryLock(name, value, ttl, wait, quorum.get())
-        .orElseThrow(() -> new CommandException(ExitStatus.CONDITION_FAILED, held));
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    ExitStatus.CONDITION_FAILED, held, ErrorCodes.CONDITION_UNMET));
   }
 }

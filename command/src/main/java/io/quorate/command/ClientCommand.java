@@ -44,6 +44,11 @@ public abstract class ClientCommand implements Subcommand {
   }
 
   @Override
+  public final boolean printsJson() {
+    return json.isSet();
+  }
+
+  @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
     silenceClientLog();
     String[] urls = cluster.urls(terminal).stream().map(NodeUrl::toString).toArray(String[]::new);
@@ -56,7 +61,8 @@ public abstract class ClientCommand implements Subcommand {
     } catch (IllegalArgumentException invalid) {
       throw CommandException.badUsage(String.valueOf(invalid.getMessage()));
     } catch (QuorateException failure) {
-      throw new CommandException(ExitStatus.of(failure), failure.getMessage() + Advice.on(failure));
+      throw CommandException.of(
+          ExitStatus.of(failure), failure.getMessage() + Advice.on(failure), failure);
     }
   }
 }

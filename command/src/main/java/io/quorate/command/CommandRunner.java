@@ -6,6 +6,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,12 @@ public final class CommandRunner {
       terminal.out().flush();
       return status;
     } catch (CommandException failure) {
-      return fail(terminal, failure.status(), failure.line());
+      status = fail(terminal, failure.status(), failure.line());
+      String code = failure.code();
+      if (code != null && command.printsJson()) {
+        printCode(terminal, code, failure.line());
+      }
+      return status;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return fail(terminal, ExitStatus.FAILED, "the command was interrupted");
@@ -135,6 +141,20 @@ public final class CommandRunner {
       return false;
     } catch (IOException broken) {
       return Objects.equals(broken.getMessage(), failure.getMessage());
+    }
+  }
+
+  /** Uses standard error, because scripts take each line of standard output for a result. */
+  private static void printCode(Terminal terminal, String code, String line) {
+    Terminal.Fields fields =
+        json -> {
+          json.writeStringField("code", code);
+          json.writeStringField("detail", line);
+        };
+    try {
+      Terminal.printJson(fields.inAscii(), terminal.err());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible); // a PrintStream does not throw
     }
   }
 

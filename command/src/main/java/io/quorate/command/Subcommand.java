@@ -15,6 +15,11 @@ public interface Subcommand {
    */
   int run(Terminal terminal) throws CommandException, IOException, InterruptedException;
 
+  /** Whether the command uses a cluster, and was given {@code --json}. */
+  default boolean printsJson() {
+    return false;
+  }
+
   /** Called if the command is run through server.jar or as {@code node COMMAND}. */
   default void useServerDefaults() {}
 

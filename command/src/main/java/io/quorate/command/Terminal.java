@@ -47,6 +47,10 @@ public record Terminal(
 
   /** Prints an object on one line. */
   public void printJson(Fields fields) throws IOException {
+    printJson(fields, out);
+  }
+
+  static void printJson(Fields fields, OutputStream stream) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
       json.writeStartObject();
@@ -54,7 +58,7 @@ public record Terminal(
       json.writeEndObject();
     }
     line.write('\n');
-    line.writeTo(out);
+    line.writeTo(stream);
   }
 
   /** The variable's value; null if it is not set, or blank. */

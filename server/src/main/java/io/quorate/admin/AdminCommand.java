@@ -1,5 +1,6 @@
 package io.quorate.admin;
 
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.cluster.Router;
@@ -100,6 +101,11 @@ abstract class AdminCommand implements Subcommand {
     }
   }
 
+  @Override
+  public final boolean printsJson() {
+    return json.isSet();
+  }
+
   /**
    * Where a proxy at this URL sends its clients, as from HTTP to HTTPS. No node redirects its
    * status.
@@ -170,7 +176,8 @@ abstract class AdminCommand implements Subcommand {
           body.getString("outcome", "").equals("unknown") ? unknownOutcome(request) : "";
       throw new CommandException(
           response.status() == 400 ? ExitStatus.BAD_USAGE : ExitStatus.FAILED,
-          response.describe() + outcome + Advice.on(Diagnosis.of(response)));
+          response.describe() + outcome + Advice.on(Diagnosis.of(response)),
+          ErrorCodes.of(response));
     }
     throw CommandException.failed(
         node

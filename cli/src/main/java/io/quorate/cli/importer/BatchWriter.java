@@ -140,7 +140,7 @@ final class BatchWriter {
 
   private static CommandException refusal(DumpEntry entry, RejectedException rejected) {
     String where = rejected.status() == 401 ? "" : entry.describe() + ": ";
-    return new CommandException(
-        ExitStatus.of(rejected), where + rejected.getMessage() + Advice.on(rejected));
+    return CommandException.of(
+        ExitStatus.of(rejected), where + rejected.getMessage() + Advice.on(rejected), rejected);
   }
 }

@@ -89,8 +89,16 @@ public final class Importer {
               + Tally.keys(imported)
               + ": "
               + failed.getMessage()
-              + "; the import can be repeated");
+              + "; the import can be repeated",
+          codeOf(failed));
     }
+  }
+
+  private static @Nullable String codeOf(Exception failure) {
+    if (failure instanceof CommandException refused) {
+      return refused.code();
+    }
+    return failure instanceof QuorateException call ? call.code().orElse(null) : null;
   }
 
   private ExistingKeys existingKeys(Survey survey, boolean onlyWithValue) {

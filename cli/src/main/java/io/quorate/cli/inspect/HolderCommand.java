@@ -1,6 +1,7 @@
 package io.quorate.cli.inspect;
 
 import io.quorate.cli.Formats;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
@@ -45,7 +46,9 @@ final class HolderCommand extends InspectCommand {
     }
     if (!held) {
       throw new CommandException(
-          ExitStatus.NOT_FOUND, "nobody holds " + Formats.visible(key) + ": there is no such key");
+          ExitStatus.NOT_FOUND,
+          "nobody holds " + Formats.visible(key) + ": there is no such key",
+          ErrorCodes.NO_SUCH_KEY);
     }
     Omissions.ofClients(lock).forEach(terminal.err()::println);
   }

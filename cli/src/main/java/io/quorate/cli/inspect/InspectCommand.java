@@ -30,6 +30,11 @@ abstract class InspectCommand implements Subcommand {
       throws CommandException, IOException, InterruptedException;
 
   @Override
+  public final boolean printsJson() {
+    return json.isSet();
+  }
+
+  @Override
   public final int run(Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     // Ignoring the flag would pass the unfiltered report off as that of one key.

@@ -2,6 +2,7 @@ package io.quorate.cli.inspect;
 
 import io.quorate.backup.cluster.ClusterException;
 import io.quorate.cli.Formats;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.cluster.Router;
@@ -13,6 +14,7 @@ import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
 import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -36,7 +38,12 @@ final class ReportClient {
    *
    * @param temporary whether the same node may succeed soon
    */
-  private record Failed(String reason, boolean temporary) implements Outcome {}
+  private record Failed(String reason, boolean temporary, @Nullable String code)
+      implements Outcome {
+    Failed(String reason, boolean temporary) {
+      this(reason, temporary, null);
+    }
+  }
 
   private final Transport transport;
   private final List<NodeUrl> given;
@@ -70,7 +77,7 @@ final class ReportClient {
         return received.response();
       }
       if (outcome instanceof Failed failed && (!failed.temporary() || hasPassed(deadlineNanos))) {
-        throw CommandException.failed(failed.reason());
+        throw new CommandException(ExitStatus.FAILED, failed.reason(), failed.code());
       }
       Thread.sleep(RETRY_PAUSE.toMillis());
     }
@@ -148,10 +155,11 @@ final class ReportClient {
     ClusterException failure = ClusterException.of(node, response);
     String line = Formats.visible(failure.line());
     if (!failure.isRefusal()) {
-      return new Failed(line, response.status() >= 500);
+      return new Failed(line, response.status() >= 500, ErrorCodes.of(response));
     }
     boolean denied = response.status() == 401 || response.status() == 403;
-    throw denied ? CommandException.failed(line) : CommandException.badUsage(line);
+    throw new CommandException(
+        denied ? ExitStatus.FAILED : ExitStatus.BAD_USAGE, line, ErrorCodes.of(response));
   }
 
   static CommandException failure(MalformedReportException malformed) {

@@ -104,13 +104,14 @@ record RevertSteps(
       if (report.changes() == 0 && ExitStatus.of(failed) != ExitStatus.UNKNOWN_OUTCOME) {
         throw failed;
       }
-      throw new CommandException(
+      throw CommandException.of(
           ExitStatus.UNKNOWN_OUTCOME,
           "the revert has stopped midway; run it again"
               + again
               + ": "
               + failed.getMessage()
-              + Advice.on(failed));
+              + Advice.on(failed),
+          failed);
     }
   }
 

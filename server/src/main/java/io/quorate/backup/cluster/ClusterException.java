@@ -1,11 +1,14 @@
 package io.quorate.backup.cluster;
 
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Response;
 import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** A request to the cluster has failed. The message is one line for the user. */
 public final class ClusterException extends Exception {
@@ -13,6 +16,7 @@ public final class ClusterException extends Exception {
   private static final long serialVersionUID = 1;
 
   private final boolean refused;
+  private final @Nullable String code;
 
   /** A failure that can pass. */
   public ClusterException(String line) {
@@ -20,8 +24,13 @@ public final class ClusterException extends Exception {
   }
 
   ClusterException(String line, boolean refused) {
+    this(line, refused, null);
+  }
+
+  private ClusterException(String line, boolean refused, @Nullable String code) {
     super(line.replaceAll("\\p{Cntrl}+", " "));
     this.refused = refused;
+    this.code = code;
   }
 
   /** For a connection that has failed. */
@@ -37,11 +46,12 @@ public final class ClusterException extends Exception {
       return new ClusterException(
           node + " responded with " + detail + Advice.on(Diagnosis.NOT_A_NODE));
     }
+    String code = ErrorCodes.of(response);
     return switch (response.status()) {
-      case 400, 414 -> new ClusterException(detail, true);
-      case 401 -> new ClusterException(detail + Advice.on(Diagnosis.UNAUTHORIZED), true);
-      case 403 -> new ClusterException("permission denied: " + detail, true);
-      default -> new ClusterException(node + " is unavailable: " + detail);
+      case 400, 414 -> new ClusterException(detail, true, code);
+      case 401 -> new ClusterException(detail + Advice.on(Diagnosis.UNAUTHORIZED), true, code);
+      case 403 -> new ClusterException("permission denied: " + detail, true, code);
+      default -> new ClusterException(node + " is unavailable: " + detail, false, code);
     };
   }
 
@@ -55,6 +65,6 @@ public final class ClusterException extends Exception {
   }
 
   public CommandException toCommandException() {
-    return CommandException.failed(line());
+    return new CommandException(ExitStatus.FAILED, line(), code);
   }
 }
