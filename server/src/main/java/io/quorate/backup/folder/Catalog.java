@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param runs oldest first. A missing or damaged file divides a run in two
  * @param problems one line for each such file that has not expired
  * @param lastNumber of the newest file of writes, intact or not; 0 if there is none
- * @param lastDamage why the last run cannot be continued; empty if it can
+ * @param lastDamage why the last run cannot be continued; null if it can
  */
 public record Catalog(
     Path folder,
     List<RecordedRun> runs,
     List<String> problems,
     long lastNumber,
-    String lastDamage) {
+    @Nullable String lastDamage) {
 
   /**
    * Reads the folder.
@@ -63,8 +64,11 @@ public record Catalog(
     /** The files of the current run. */
     private final List<WritesFile> files = new ArrayList<>();
 
-    /** Why the current run, or else the next one, does not continue the one before it. */
-    private String gap = "";
+    /**
+     * Why the current run, or else the next one, does not continue the one before it; null if it
+     * does.
+     */
+    private @Nullable String gap;
 
     /** Of the last file of writes that was seen. */
     private long number;
@@ -117,7 +121,7 @@ public record Catalog(
       String recordedGap = file.header().previous().gap();
       if (!recordedGap.isEmpty()) {
         endRun(/* newest= */ false);
-        gap = gap.isEmpty() ? recordedGap : gap;
+        gap = Objects.requireNonNullElse(gap, recordedGap);
       }
       files.add(file);
     }
@@ -162,10 +166,17 @@ public record Catalog(
       WritesFile last = files.remove(files.size() - 1);
       Tail tail = Tail.of(last);
       files.add(last.endingAt(tail.offset()));
-      runs.add(new RecordedRun(gap, List.copyOf(files), bases(), tail.position(), tail.mark()));
+      runs.add(
+          new RecordedRun(
+              Objects.requireNonNullElse(gap, ""),
+              List.copyOf(files),
+              bases(),
+              tail.position(),
+              tail.mark()));
       files.clear();
-      gap = newest && tail.torn() ? "" : tail.damage();
-      if (!gap.isEmpty()) {
+      DamagedFileException damage = tail.damage();
+      gap = damage == null || (newest && tail.torn()) ? null : damage.line();
+      if (gap != null) {
         problems.add(new Problem(last.header().number(), gap));
       }
     }

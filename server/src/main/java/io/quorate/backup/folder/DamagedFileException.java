@@ -11,9 +11,16 @@ public final class DamagedFileException extends Exception {
 
   private static final long serialVersionUID = 1;
 
+  private final boolean missing;
+
   /** For a message that already names the file. */
   DamagedFileException(String message) {
+    this(message, false);
+  }
+
+  private DamagedFileException(String message, boolean missing) {
     super(message);
+    this.missing = missing;
   }
 
   static DamagedFileException at(Path file, long offset, String damage) {
@@ -21,7 +28,7 @@ public final class DamagedFileException extends Exception {
   }
 
   static DamagedFileException missing(Path file) {
-    return new DamagedFileException(file + " is missing");
+    return new DamagedFileException(file + " is missing", /* missing= */ true);
   }
 
   static DamagedFileException unreadable(Path file, IOException failure) {
@@ -31,6 +38,11 @@ public final class DamagedFileException extends Exception {
     String reason = FileFailure.describe(failure);
     return new DamagedFileException(
         failure instanceof FileSystemException ? reason : file + " cannot be read: " + reason);
+  }
+
+  /** Whether the file does not exist. */
+  public boolean isMissing() {
+    return missing;
   }
 
   public String line() {

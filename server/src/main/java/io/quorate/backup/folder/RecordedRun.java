@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Consecutive files with an unbroken sequence of one cluster's writes. Within a run, versions alone
@@ -105,13 +106,13 @@ public record RecordedRun(
     }
   }
 
-  /** Checks every block of one file, and returns the damage; empty if there is none. */
-  public String damageOf(int index) {
+  /** Checks every block of one file, and returns the damage; null if there is none. */
+  public @Nullable DamagedFileException damageOf(int index) {
     WritesFile file = files.get(index);
     Tail tail = Tail.of(file);
     Revision expected = index + 1 < files.size() ? files.get(index + 1).header().after() : end;
-    if (tail.damage().isEmpty() && !tail.position().equals(expected)) {
-      return file.path() + " does not end where the next file begins";
+    if (tail.damage() == null && !tail.position().equals(expected)) {
+      return new DamagedFileException(file.path() + " does not end where the next file begins");
     }
     return tail.damage();
   }

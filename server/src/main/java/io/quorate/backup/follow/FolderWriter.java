@@ -91,7 +91,7 @@ final class FolderWriter implements Closeable {
       origin = last.origin();
       position = last.end();
       mark = last.lastMark();
-      if (catalog.lastDamage().isEmpty()) {
+      if (catalog.lastDamage() == null) {
         BlockWriter.finish(last.lastFile());
       }
     }

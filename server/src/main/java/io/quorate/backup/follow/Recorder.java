@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +53,8 @@ public final class Recorder {
   /** The leader that is known to have all of the run; null if the writer is new. */
   private @Nullable LeaderStatus checked;
 
-  /** Why the folder's last run cannot be continued; empty if it can. */
-  private String damage = "";
+  /** Whether the folder's last run ends in damage, and so cannot be continued. */
+  private boolean damaged;
 
   /**
    * @param keep for how long every moment stays available
@@ -90,7 +91,7 @@ public final class Recorder {
     Files.deleteIfExists(locked.resolve(FileNames.UNFINISHED_BASE));
     Catalog catalog = Catalog.read(locked);
     checked = null;
-    damage = catalog.lastDamage();
+    damaged = catalog.lastDamage() != null;
     BaseFile kept = retention.oldestNeeded(catalog, System.currentTimeMillis());
     try (FolderWriter writer = new FolderWriter(catalog);
         Bases bases = new Bases(locked, writer, cluster, retention, reporter)) {
@@ -200,15 +201,15 @@ public final class Recorder {
     if (origin == null) {
       writer.beginRun(leader.clusterId(), lineage, mark, "the backup began");
     } else {
-      String gap = gapBefore(leader, lineage, origin, writer.position());
+      Optional<String> gap = gapBefore(leader, lineage, origin, writer.position());
       if (gap.isEmpty()) {
         writer.continueRun(lineage);
       } else {
-        reporter.gap(writer.position(), gap);
-        writer.beginRun(leader.clusterId(), lineage, mark, gap);
+        reporter.gap(writer.position(), gap.get());
+        writer.beginRun(leader.clusterId(), lineage, mark, gap.get());
       }
     }
-    damage = "";
+    damaged = false;
   }
 
   /** A node sends only two snapshots at once, which must not keep a known leader's writes away. */
@@ -228,19 +229,19 @@ public final class Recorder {
   }
 
   /** Why this leader's writes do not continue the run; empty if they do. */
-  private String gapBefore(
+  private Optional<String> gapBefore(
       LeaderStatus leader, Lineage lineage, FileHeader.Origin origin, Revision position)
       throws CommandException {
     if (origin.clusterId().equals(leader.clusterId())) {
-      if (!damage.isEmpty()) {
-        return "the backup's last file was damaged";
+      if (damaged) {
+        return Optional.of("the backup's last file was damaged");
       }
       return lineage.continues(origin.lineage(), position.version())
-          ? ""
-          : "a later leader may lack some of the recorded writes";
+          ? Optional.empty()
+          : Optional.of("a later leader may lack some of the recorded writes");
     }
     if (origin.lineage().isRelatedTo(lineage)) {
-      return "the cluster was restored from a backup";
+      return Optional.of("the cluster was restored from a backup");
     }
     // Otherwise the other cluster's backup would expire unnoticed.
     throw CommandException.failed(

@@ -77,24 +77,27 @@ public final class FolderCheck {
     LongConsumer bytes = progress.ofBytes(total);
     for (RecordedRun run : catalog.runs()) {
       for (int i = 0; i < run.files().size(); i++) {
-        report(run.damageOf(i), run.files().get(i).header().number());
+        DamagedFileException damage = run.damageOf(i);
+        if (damage != null) {
+          report(damage, run.files().get(i).header().number());
+        }
         bytes.accept(run.files().get(i).end());
       }
       for (BaseFile base : run.bases()) {
         try {
           base.verify(bytes);
         } catch (DamagedFileException damaged) {
-          report(damaged.line(), base.base().firstFile());
+          report(damaged, base.base().firstFile());
         }
       }
     }
   }
 
   /** A running backup may delete an expired file while it is checked. */
-  private void report(String damage, long number) {
-    boolean expired = number < catalog.keptFrom() && damage.endsWith(" is missing");
-    if (!damage.isEmpty() && !expired) {
-      problems.add(damage);
+  private void report(DamagedFileException damage, long number) {
+    boolean expired = number < catalog.keptFrom() && damage.isMissing();
+    if (!expired) {
+      problems.add(damage.line());
     }
   }
 

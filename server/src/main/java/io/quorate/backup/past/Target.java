@@ -69,7 +69,7 @@ record Target(Run run, Revision revision, String accuracy) {
     /** An earlier state must not pass for the backup's end. */
     Target findLatest() throws CommandException {
       Run last = ranges.get(ranges.size() - 1).run();
-      if (last.equals(timeline.lastRun()) && timeline.lastDamage().isEmpty()) {
+      if (last.equals(timeline.lastRun()) && timeline.lastDamage() == null) {
         return new Target(last, last.end(), "");
       }
       throw CommandException.failed(
@@ -202,7 +202,7 @@ record Target(Run run, Revision revision, String accuracy) {
         String gap = timeline.runs().get(next).gap();
         return " (" + gap + (timeline.problems().contains(gap) ? "" : problem()) + ")";
       }
-      if (!timeline.lastDamage().isEmpty()) {
+      if (timeline.lastDamage() != null) {
         return " (" + timeline.lastDamage() + ")";
       }
       if (recorded == null) {

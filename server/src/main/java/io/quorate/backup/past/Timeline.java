@@ -40,7 +40,7 @@ public final class Timeline {
       Lineage lineage,
       long version,
       Revision completeThrough,
-      String damage) {}
+      @Nullable String damage) {}
 
   private final List<Run> runs;
   private final List<String> problems;
@@ -101,7 +101,7 @@ public final class Timeline {
       return new Timeline(
           List.of(Run.of(base)),
           List.of(),
-          new End(file, "", lineage, head.lastVersion(), complete, ""));
+          new End(file, "", lineage, head.lastVersion(), complete, null));
     } catch (DamagedFileException damaged) {
       throw CommandException.failed(damaged.line());
     }
@@ -121,9 +121,9 @@ public final class Timeline {
     problems.forEach(line -> terminal.err().println("warning: " + line));
   }
 
-  /** The damage that hides the backup's last writes; empty if there is none. */
-  String lastDamage() {
-    return end == null ? "" : end.damage();
+  /** The damage that hides the backup's last writes; null if there is none. */
+  @Nullable String lastDamage() {
+    return end == null ? null : end.damage();
   }
 
   /** Whether the backup is a folder, which needs no cluster to be of use. */
