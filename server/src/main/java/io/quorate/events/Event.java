@@ -1,8 +1,11 @@
 package io.quorate.events;
 
 import io.quorate.access.Client;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,17 @@ public record Event(String kind, boolean warning, String text, Map<Detail, Objec
   /** A detail that is text; empty if the event lacks it. */
   public String text(Detail detail) {
     return details.get(detail) instanceof String value ? value : "";
+  }
+
+  /**
+   * A detail that names a constant in lower case; empty if the event lacks it, or has one of a
+   * later release.
+   */
+  public <E extends Enum<E>> Optional<E> constant(Detail detail, Class<E> type) {
+    String label = text(detail);
+    return EnumSet.allOf(type).stream()
+        .filter(constant -> constant.name().toLowerCase(Locale.ROOT).equals(label))
+        .findFirst();
   }
 
   /** A detail that is a number; 0 if the event lacks it. */

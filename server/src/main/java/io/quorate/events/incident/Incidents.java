@@ -6,6 +6,7 @@ import io.quorate.events.DurationText;
 import io.quorate.events.Event;
 import io.quorate.events.EventKind;
 import io.quorate.events.RecordedEvent;
+import io.quorate.replication.api.HealthProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,15 +25,15 @@ import java.util.stream.Stream;
 public final class Incidents {
 
   /** The problems that an outage explains. */
-  private static final Set<String> OUTAGE_PROBLEMS =
+  private static final Set<HealthProblem.Kind> OUTAGE_PROBLEMS =
       Set.of(
-          "no_leader",
-          "lease_expired",
-          "too_few_followers",
-          "too_few_zones",
-          "followers_lag",
-          "not_following",
-          "writes_stalled");
+          HealthProblem.Kind.NO_LEADER,
+          HealthProblem.Kind.LEASE_EXPIRED,
+          HealthProblem.Kind.TOO_FEW_FOLLOWERS,
+          HealthProblem.Kind.TOO_FEW_ZONES,
+          HealthProblem.Kind.FOLLOWERS_LAG,
+          HealthProblem.Kind.NOT_FOLLOWING,
+          HealthProblem.Kind.WRITES_STALLED);
 
   private final Map<String, String> idsByAddress;
   private final LeaderChanges changes;
@@ -220,14 +221,15 @@ public final class Incidents {
   }
 
   private Optional<Steps> explanationOf(RecordedEvent recorded) {
-    String problem = recorded.event().text(Detail.PROBLEM);
-    if (problem.equals("follower_unavailable")) {
+    HealthProblem.Kind problem =
+        recorded.event().constant(Detail.PROBLEM, HealthProblem.Kind.class).orElse(null);
+    if (problem == HealthProblem.Kind.FOLLOWER_UNAVAILABLE) {
       return troubles.keySet().stream()
           .filter(NodeTrouble::isOpen)
           .findFirst()
           .map(trouble -> trouble.steps);
     }
-    if (!OUTAGE_PROBLEMS.contains(problem)) {
+    if (problem == null || !OUTAGE_PROBLEMS.contains(problem)) {
       return Optional.empty();
     }
     return Optional.ofNullable(latestTroubles.get(recorded.node()))

@@ -1,5 +1,6 @@
 package io.quorate.events.incident;
 
+import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.events.AdminOperation;
 import io.quorate.events.Detail;
 import io.quorate.events.Event;
@@ -61,12 +62,18 @@ final class LeaderChange {
         || steps.has(EventKind.SWITCHOVER)) {
       return false;
     }
-    return switch (cause()) {
-      case "membership_change" -> act.is(AdminOperation.MEMBERS);
-      case "promotion_or_transfer" ->
+    if (winnersStart().isEmpty()) {
+      return !act.is(AdminOperation.SETTINGS); // the winner's history is missing
+    }
+    return cause().filter(cause -> mayCause(act, cause)).isPresent();
+  }
+
+  private static boolean mayCause(Act act, Cause cause) {
+    return switch (cause) {
+      case MEMBERSHIP_CHANGE -> act.is(AdminOperation.MEMBERS);
+      case PROMOTION_OR_TRANSFER ->
           act.is(AdminOperation.SWITCHOVER) || act.is(AdminOperation.PROMOTION);
-      case "" -> !act.is(AdminOperation.SETTINGS); // the winner's history is missing
-      default -> false;
+      case REELECTION, TIMEOUT, TAKEOVER, ADDRESS_CHANGE -> false;
     };
   }
 
@@ -86,8 +93,8 @@ final class LeaderChange {
         .reduce((earlier, later) -> later);
   }
 
-  private String cause() {
-    return winnersStart().map(event -> event.text(Detail.CAUSE)).orElse("");
+  private Optional<Cause> cause() {
+    return winnersStart().flatMap(event -> event.constant(Detail.CAUSE, Cause.class));
   }
 
   Incident toIncident() {
@@ -126,15 +133,19 @@ final class LeaderChange {
   }
 
   private String describeCause() {
-    return switch (cause()) {
-      case "timeout", "takeover" -> " after an election";
-      case "promotion_or_transfer" ->
+    return cause().map(this::describe).orElse("");
+  }
+
+  private String describe(Cause cause) {
+    return switch (cause) {
+      case TIMEOUT, TAKEOVER -> " after an election";
+      case PROMOTION_OR_TRANSFER ->
           steps.has(EventKind.SWITCHOVER)
               ? ""
               : " after a shutdown, switchover or promotion, whose request no reporting node remembers";
-      case "membership_change" -> " after a membership change";
-      case "address_change" -> " after the members' addresses changed";
-      default -> "";
+      case MEMBERSHIP_CHANGE -> " after a membership change";
+      case ADDRESS_CHANGE -> " after the members' addresses changed";
+      case REELECTION -> "";
     };
   }
 }
