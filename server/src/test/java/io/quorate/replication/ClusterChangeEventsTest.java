@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.QuorumStatus;
@@ -61,12 +62,13 @@ final class ClusterChangeEventsTest {
 
   @Test
   void havingNoDataIsAProblemOfAVoterButNotOfALearner() {
-    assertThat(withProblem(FollowerView.NO_DATA, false).unexpectedProblem()).isNotNull();
-    assertThat(withProblem(FollowerView.NO_DATA, true).unexpectedProblem()).isNull();
-    assertThat(withProblem("is full", true).unexpectedProblem()).isEqualTo("is full");
+    assertThat(withProblem(new FollowerProblem.NoData(), false).unexpectedProblem()).isNotNull();
+    assertThat(withProblem(new FollowerProblem.NoData(), true).unexpectedProblem()).isNull();
+    assertThat(withProblem(new FollowerProblem.Other("is full"), true).unexpectedProblem())
+        .isEqualTo("is full");
   }
 
-  private static FollowerView withProblem(String problem, boolean learner) {
+  private static FollowerView withProblem(FollowerProblem problem, boolean learner) {
     return new FollowerView(FollowerState.PROBING, false, 0, 7, 0, 0L, problem, false, learner);
   }
 

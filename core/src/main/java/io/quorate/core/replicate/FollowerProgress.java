@@ -15,6 +15,7 @@ import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ReadLease;
+import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.Regression;
 import java.util.ArrayDeque;
@@ -182,7 +183,7 @@ public final class FollowerProgress {
   /**
    * Why the follower is unusable although it responds; null if it is usable or does not respond.
    */
-  @Nullable String problem;
+  @Nullable FollowerProblem problem;
 
   private final ArrayDeque<ProcessIdentity> retiredProcesses = new ArrayDeque<>();
 

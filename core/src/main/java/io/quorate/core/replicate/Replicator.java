@@ -26,8 +26,8 @@ import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerState;
-import io.quorate.core.view.FollowerView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -231,7 +231,7 @@ public final class Replicator {
     String duplicate = duplicateReason(follower, reply.process());
     if (duplicate != null) {
       backOff(follower, nowNanos);
-      follower.problem = duplicate;
+      follower.problem = new FollowerProblem.Other(duplicate);
       return;
     }
     if (!reply.process().equals(follower.process)
@@ -250,12 +250,12 @@ public final class Replicator {
     if (mismatch != null) {
       backOff(follower, nowNanos);
       recordNewerVote(follower, reply);
-      follower.problem = mismatch;
+      follower.problem = new FollowerProblem.Other(mismatch);
       return;
     }
     if (!claim.hasEpoch()) {
       follower.lastReply = reply;
-      follower.problem = reply.isEmpty() ? null : reply.describeData();
+      follower.problem = reply.isEmpty() ? null : new FollowerProblem.Other(reply.describeData());
       follower.retryNanos = limits.heartbeatNanos();
       return;
     }
@@ -281,16 +281,17 @@ public final class Replicator {
         backOff(follower, nowNanos);
         recordNewerVote(follower, reply);
         follower.problem =
-            "follows another leadership, of epoch "
-                + reply.votedFor().epoch()
-                + ", "
-                + reply.describeData();
+            new FollowerProblem.Other(
+                "follows another leadership, of epoch "
+                    + reply.votedFor().epoch()
+                    + ", "
+                    + reply.describeData());
       }
       case FULL -> {
         recordReadLease(follower, reply);
         recordPolicy(follower, reply);
         backOff(follower, nowNanos);
-        follower.problem = Reply.NO_CAPACITY;
+        follower.problem = new FollowerProblem.Other(Reply.NO_CAPACITY);
       }
       case WRONG_PROCESS,
           UNEXPECTED_CHUNK,
@@ -352,7 +353,7 @@ public final class Replicator {
     follower.entered = reply.leadership().equals(claim.leadership());
     if (!follower.entered) {
       if (reply.isUninitialised() && !mayEnter(follower, reply.process())) {
-        follower.problem = FollowerView.NO_DATA;
+        follower.problem = new FollowerProblem.NoData();
         return;
       }
       follower.state = FollowerState.CATCHING_UP;
@@ -517,7 +518,10 @@ public final class Replicator {
     boolean stale = sameProcess && reply.verdict() == Reply.Verdict.WRONG_PROCESS;
     if (!stale && follower.state != FollowerState.PROBING) {
       backOff(follower, nowNanos);
-      follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_CAPACITY : null;
+      follower.problem =
+          reply.verdict() == Reply.Verdict.FULL
+              ? new FollowerProblem.Other(Reply.NO_CAPACITY)
+              : null;
     }
     return false;
   }

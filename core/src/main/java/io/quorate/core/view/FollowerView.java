@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param lag how many of the leader's versions are above that
  * @param inFlight mutations queued or sent, and not acknowledged
  * @param lastContactNanos the monotonic time of the latest reply; null before the first
- * @param problem why the follower is unusable although it responds; null if it is usable or does
- *     not respond
+ * @param cause why the follower is unusable although it responds; null if it is usable or does not
+ *     respond
  * @param progressing whether the follower is connected, and keeps up or makes progress
  * @param learner whether the follower is a learner
  */
@@ -23,16 +23,17 @@ public record FollowerView(
     long lag,
     long inFlight,
     @Nullable Long lastContactNanos,
-    @Nullable String problem,
+    @Nullable FollowerProblem cause,
     boolean progressing,
     boolean learner) {
 
-  /** The problem of an empty follower, which may be new or may have lost its data. */
-  public static final String NO_DATA =
-      "has no data: it joins once other followers confirm that there is no newer leader";
+  /** The text of the {@link #cause}; null if there is none. */
+  public @Nullable String problem() {
+    return cause == null ? null : cause.text();
+  }
 
   /** The {@link #problem}, unless it is only that a learner is empty, as every new node is. */
   public @Nullable String unexpectedProblem() {
-    return learner && NO_DATA.equals(problem) ? null : problem;
+    return learner && cause instanceof FollowerProblem.NoData ? null : problem();
   }
 }

@@ -18,6 +18,7 @@ import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerView;
 import java.util.List;
 import java.util.Objects;
@@ -194,7 +195,7 @@ public final class Operator {
 
   private static boolean hasFollowerThatLostData(SimNode leader) {
     return leader.leader().followers().views(leader.nowNanos()).stream()
-        .anyMatch(view -> FollowerView.NO_DATA.equals(view.problem()));
+        .anyMatch(view -> view.cause() instanceof FollowerProblem.NoData);
   }
 
   void promote(SimNode node, boolean force) {
