@@ -44,7 +44,8 @@ test('a problem of several followers is listed once, with its remedy', () => {
 
 test('a dead node is one problem, whether or not the leader has noticed', () => {
   const dead = reports(node('b', { state: 'unreachable' }));
-  const noticed = leader({ failures_tolerated: 0, health: problem('follower_unavailable', 'b is unreachable') });
+  const health = [{ kind: 'follower_unavailable', detail: 'b is unreachable', remedy: 'repair it', follower: 'b' }];
+  const noticed = leader({ failures_tolerated: 0, health });
   assert.equal(assessHealth(leader(), dead).problems.length, 1);
   assert.equal(assessHealth(noticed, dead).problems.length, 1);
   assert.equal(assessHealth(noticed, dead).margin, 'No more nodes may fail');

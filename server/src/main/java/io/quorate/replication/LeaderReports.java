@@ -133,7 +133,9 @@ final class LeaderReports {
   }
 
   private static HealthProblem unavailable(FollowerLink link, String problem) {
-    return HealthProblem.Kind.FOLLOWER_UNAVAILABLE.because(link.nodeId() + " " + problem);
+    return HealthProblem.Kind.FOLLOWER_UNAVAILABLE
+        .because(link.nodeId() + " " + problem)
+        .withFollower(link.nodeId());
   }
 
   /** Records the followers that have come, begun to lag or gone since the previous call. */

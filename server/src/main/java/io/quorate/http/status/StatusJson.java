@@ -175,6 +175,9 @@ public final class StatusJson {
     json.writeStringField("detail", problem.detail());
     json.writeStringField("remedy", problem.remedy());
     json.writeBooleanField("warning", problem.warning());
+    if (problem.follower() != null) {
+      json.writeStringField("follower", problem.follower());
+    }
   }
 
   private static void completions(JsonGenerator json, QuorumCompletions quorum) throws IOException {

@@ -1,6 +1,7 @@
 package io.quorate.replication.api;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that an operator should fix. Readiness, the status, the metrics, the page and the log
@@ -9,8 +10,10 @@ import java.util.Locale;
  * @param detail what is wrong, with names and numbers
  * @param remedy what to do; usually that of the kind
  * @param warning whether the cluster still works in full, so that checks of its health pass
+ * @param follower the ID of the follower that is unavailable; null for other kinds
  */
-public record HealthProblem(Kind kind, String detail, String remedy, boolean warning) {
+public record HealthProblem(
+    Kind kind, String detail, String remedy, boolean warning, @Nullable String follower) {
 
   /** Every kind has a row in docs/operate/repair.md, and an alert. */
   public enum Kind {
@@ -65,16 +68,20 @@ public record HealthProblem(Kind kind, String detail, String remedy, boolean war
     }
 
     public HealthProblem because(String detail) {
-      return new HealthProblem(this, detail, remedy, false);
+      return new HealthProblem(this, detail, remedy, false, null);
     }
 
     public HealthProblem warning(String detail) {
-      return new HealthProblem(this, detail, remedy, true);
+      return new HealthProblem(this, detail, remedy, true, null);
     }
   }
 
   public HealthProblem withRemedy(String other) {
-    return new HealthProblem(kind, detail, other, warning);
+    return new HealthProblem(kind, detail, other, warning, follower);
+  }
+
+  public HealthProblem withFollower(String id) {
+    return new HealthProblem(kind, detail, remedy, warning, id);
   }
 
   /** The detail and the remedy. */

@@ -145,7 +145,7 @@ function isSilent(node) {
  */
 function isReportedDown(node, status) {
   const id = status?.followers?.find(follower => follower.url === node.url)?.id ?? node.id;
-  return status?.health?.some(({ kind, detail }) => kind === 'follower_unavailable' && detail.startsWith(`${id} `));
+  return status?.health?.some(({ follower }) => follower !== undefined && follower === id);
 }
 
 /**

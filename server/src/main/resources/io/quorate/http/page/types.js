@@ -22,7 +22,7 @@
 
 // GET /v1/status and /v1/nodes. Earlier releases lack the optional fields.
 
-/** @typedef {{kind: string, detail: string, remedy: string}} Problem */
+/** @typedef {{kind: string, detail: string, remedy: string, follower?: string}} Problem */
 
 /**
  * @typedef {object} FollowerStatus
