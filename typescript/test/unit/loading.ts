@@ -31,3 +31,11 @@ for (const entry of ["./dist/cjs/index.js", "./dist/cjs/node/index.js"]) {
     assert.equal(stdout, "closed\n");
   });
 }
+
+test("a bundler gets ES modules for require, because a bundle in that format cannot require Node's modules", async () => {
+  const likeBundler = ["--conditions=module", "--no-experimental-require-module", "--input-type=commonjs"];
+
+  const { stdout } = await promisify(execFile)(process.execPath, [...likeBundler, "-p", "require.resolve('quorate')"]);
+
+  assert.match(stdout, /dist.esm.node.index\.js/);
+});
