@@ -5,6 +5,7 @@ import "./unit/browser.js";
 import "./unit/caches.js";
 import "./unit/claims.js";
 import "./unit/codes.js";
+import "./unit/connecting.js";
 import "./unit/copies.js";
 import "./unit/examples.js";
 import "./unit/fetch.js";

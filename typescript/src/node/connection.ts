@@ -16,14 +16,21 @@ const STALL_MS = 50; // after this long without a response, new requests prefer 
 const RECENT_USE_MS = 2; // back-to-back calls skip the check for a close, which can cross a request in any case
 const DEFAULT_IDLE_MS = 4000; // if the server announces no limit. Apache and Node close after 5 s
 const IDLE_MARGIN_MS = 1000;
+const MAX_SPARE_MS = 30_000; // how long a connection may still take to open once its requests have timed out
 
 // Taken early, because a connection outlives the fake timers of an application's test.
 const { clearTimeout, setImmediate, setTimeout } = timers;
 
 export interface Owner {
   onIdle(connection: Connection): void;
+  /** The connection is still opening, but no request waits for it. Returns whether to keep it as a spare. */
+  onSpare(connection: Connection): boolean;
+  /** The connection has opened. If it has no requests, it was a spare. */
+  onOpen(connection: Connection): void;
   /** The connection takes no further requests. May be called more than once. */
   onRetired(connection: Connection): void;
+  /** The connection is slow to open. It keeps its requests, but takes no further ones. */
+  onStalled(connection: Connection): void;
   /** A request was sent, and its connection has broken or timed out. */
   onLoss(): void;
   /** Gives a request that has had no effect to another connection. */
@@ -38,7 +45,8 @@ export class Connection implements ResponseListener {
   readonly #endpoint: Endpoint;
   readonly #socket: Socket;
   readonly #parser = new ResponseParser(this);
-  #state: "connecting" | "open" | "retired" | "closed" = "connecting";
+  #state: "connecting" | "spare" | "open" | "retired" | "closed" = "connecting";
+  #isResolving: boolean;
   /** Invariant: all are open. */
   #unsent: Exchange[] = [];
   /** In the order of their responses. Invariant: all are open, unless the connection is retired. */
@@ -57,11 +65,13 @@ export class Connection implements ResponseListener {
   constructor(endpoint: Endpoint, owner: Owner) {
     this.owner = owner;
     this.#endpoint = endpoint;
+    this.#isResolving = endpoint.needsLookup;
     this.#socket = endpoint
       .connect(
         () => this.#onReady(),
         (bytes) => this.#onBytes(bytes),
       )
+      .on("lookup", () => (this.#isResolving = false))
       .on("error", (error) => this.#fail(error))
       .on("end", () => {
         this.#parser.finish();
@@ -96,6 +106,13 @@ export class Connection implements ResponseListener {
     }
     exchange.attach(this.#receivedBytes, this.#abandon);
     this.#wakeBy(exchange.deadline(this.#receivedBytes, this.#lastReceived));
+  }
+
+  /** Gives up the requests of a connection that is still opening. */
+  withdraw(): Exchange[] {
+    const exchanges = this.#unsent.splice(0);
+    this.#spareOrClose();
+    return exchanges;
   }
 
   close(): void {
@@ -156,7 +173,30 @@ export class Connection implements ResponseListener {
   #onReady(): void {
     if (this.#state === "connecting") {
       this.#state = "open";
+      this.owner.onOpen(this);
       this.#flush();
+    } else if (this.#state === "spare") {
+      this.#state = "open";
+      this.#lastReceived = now();
+      this.#wakeBy(this.idleUntil);
+      this.owner.onOpen(this);
+    }
+  }
+
+  /**
+   * A name lookup or a TLS handshake may take longer than any attempt, so it goes on for a later one. A TCP handshake
+   * does not: it would keep the process alive while a node is unreachable.
+   */
+  #spareOrClose(): void {
+    this.owner.onRetired(this);
+    if ((this.#isResolving || !this.#socket.connecting) && this.owner.onSpare(this)) {
+      this.#state = "spare";
+      this.#socket.unref();
+      clearTimeout(this.#timer);
+      this.#timerDue = Infinity;
+      this.#wakeBy(now() + MAX_SPARE_MS);
+    } else {
+      this.close();
     }
   }
 
@@ -246,7 +286,7 @@ export class Connection implements ResponseListener {
       this.#expire(time);
     } else if (this.#state === "open" && time < this.idleUntil) {
       this.#wakeBy(this.idleUntil);
-    } else if (this.#state === "open") {
+    } else if (this.#state === "open" || this.#state === "spare") {
       this.close();
     }
   }
@@ -257,8 +297,7 @@ export class Connection implements ResponseListener {
       if (time < deadline) {
         this.#wakeBy(deadline);
       } else if (this.#state === "connecting") {
-        this.owner.onRetired(this); // otherwise, each retry would wait for the same handshake
-        this.#abandon(exchange, unsentError(new DeadlineError()));
+        this.#expireWhileConnecting(exchange);
       } else if (this.#unsent.includes(exchange)) {
         this.#abandon(exchange, unsentError(new DeadlineError()));
       } else {
@@ -268,6 +307,16 @@ export class Connection implements ResponseListener {
         }
         this.#abandon(exchange, networkError(new DeadlineError()));
       }
+    }
+  }
+
+  #expireWhileConnecting(exchange: Exchange): void {
+    if (this.load > 1) {
+      this.owner.onStalled(this); // otherwise, each retry would wait for the same handshake
+      this.#abandon(exchange, unsentError(new DeadlineError()));
+    } else {
+      this.withdraw();
+      exchange.fail(unsentError(new DeadlineError()));
     }
   }
 

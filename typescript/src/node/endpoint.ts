@@ -1,7 +1,7 @@
 /** The URL of a node: how to connect to it, and how to write requests for it. */
 
 import { Buffer } from "node:buffer";
-import { connect, type Socket } from "node:net";
+import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import { MAX_PIPELINED_BYTES } from "../core/lanes.js";
 import { type Request, targetOf } from "../core/requests.js";
@@ -15,6 +15,7 @@ let readBuffer: Buffer | undefined;
 
 export class Endpoint {
   readonly #url: URL;
+  readonly #host: string;
   readonly #tls: SecureContext | undefined;
   /** The path under which a proxy serves the node. */
   readonly #basePath: string;
@@ -22,15 +23,19 @@ export class Endpoint {
 
   constructor(url: string, tls: SecureContext | undefined) {
     this.#url = new URL(url);
+    this.#host = this.#url.hostname.replace(/^\[|\]$/g, "");
     this.#tls = tls;
     this.#basePath = this.#url.pathname.replace(/\/$/, "");
     this.#afterTarget = ` HTTP/1.1\r\nhost: ${this.#url.host}\r\nuser-agent: quorate\r\n`;
   }
 
+  get needsLookup(): boolean {
+    return isIP(this.#host) === 0;
+  }
+
   /** `onReady` follows the check of the certificate. The bytes of `onBytes` are valid only during the call. */
   connect(onReady: () => void, onBytes: (bytes: Buffer) => void): Socket {
     const isSecure = this.#url.protocol === "https:";
-    const host = this.#url.hostname.replace(/^\[|\]$/g, "");
     const port = Number(this.#url.port || (isSecure ? 443 : 80));
     const buffer = (readBuffer ??= Buffer.alloc(READ_BYTES));
     const callback = (length: number): boolean => {
@@ -39,7 +44,7 @@ export class Endpoint {
     };
     // `onread` saves an allocation for each read. Deno and Bun only emulate this API, and get the more common "data".
     const isNode = !process.versions.deno && !process.versions.bun;
-    const options = { host, port, ...(isNode && { onread: { buffer, callback } }) };
+    const options = { host: this.#host, port, ...(isNode && { onread: { buffer, callback } }) };
     const socket = isSecure
       ? connectSecurely({ ...options, secureContext: this.#tls }, onReady)
       : connect(options, onReady);

@@ -7,6 +7,7 @@ import type { Exchange } from "./exchange.js";
 
 const MAX_CONNECTIONS_PER_LANE = 8;
 const MAX_DEPTH = 128; // a node stops reading a connection that has this many pending requests
+const MAX_SPARES = 8;
 const MAX_IDLE = 128; // enough for all concurrent reads and writes of a client behind a proxy
 
 export class Pool implements Owner {
@@ -15,6 +16,10 @@ export class Pool implements Owner {
   readonly #idle: Connection[];
   /** The busy connections that take further requests of their lane. */
   readonly #pipelines: Connection[] = [];
+  /** The connections that are opening for their requests, the oldest first. */
+  readonly #opening = new Set<Connection>();
+  /** Those that are still opening after their requests have timed out. */
+  readonly #spares = new Set<Connection>();
   #isClosed = false;
 
   constructor(endpoint: Endpoint, idle: Connection[]) {
@@ -41,7 +46,33 @@ export class Pool implements Owner {
     }
   }
 
+  onSpare(connection: Connection): boolean {
+    const isKept = !this.#isClosed && this.#spares.size < MAX_SPARES;
+    if (isKept) {
+      this.#spares.add(connection);
+    }
+    return isKept;
+  }
+
+  /** A spare takes over the requests that have waited longest for a connection. */
+  onOpen(connection: Connection): void {
+    this.#opening.delete(connection);
+    if (this.#spares.has(connection)) {
+      this.onIdle(connection);
+      const [slower] = this.#opening;
+      for (const exchange of slower?.withdraw() ?? []) {
+        this.send(exchange);
+      }
+    }
+  }
+
+  onStalled(connection: Connection): void {
+    remove(this.#pipelines, connection);
+  }
+
   onRetired(connection: Connection): void {
+    this.#opening.delete(connection);
+    this.#spares.delete(connection);
     remove(this.#pipelines, connection);
     remove(this.#idle, connection);
   }
@@ -55,7 +86,7 @@ export class Pool implements Owner {
 
   close(): void {
     this.#isClosed = true;
-    for (const connection of this.#idle.filter(({ owner }) => owner === this)) {
+    for (const connection of [...this.#spares, ...this.#idle.filter(({ owner }) => owner === this)]) {
       connection.close();
     }
   }
@@ -84,7 +115,9 @@ export class Pool implements Owner {
       }
       connection.close();
     }
-    return new Connection(this.#endpoint, this);
+    const connection = new Connection(this.#endpoint, this);
+    this.#opening.add(connection);
+    return connection;
   }
 }
 
