@@ -111,6 +111,30 @@ def registration_finds_its_name_in_use(s: Stage) -> None:
 
 
 @scenario
+def registration_finds_its_name_renewed(s: Stage) -> None:
+    """The start fails once the key has been renewed, and does not wait for its time to live."""
+    s.store.put_expiring("instance", "rival", LONG_TTL_MS)
+    registration = s.client().register("instance", LONG_TTL_MS, "service", "address")
+    s.expect_warning("instance")
+
+    def ends_after_a_renewal() -> bool:
+        s.store.put_expiring("instance", "rival", LONG_TTL_MS)
+        return registration.opening.ends_within(1)
+
+    s.wait_for(ends_after_a_renewal, "the start ends")
+    registration.opening.fails_with("condition_failed")
+    expect_equal([s.store.get("instance"), s.store.get("service")], ["rival", None])
+
+
+@scenario
+def registration_finds_a_key_that_never_expires(s: Stage) -> None:
+    """The start fails without waiting for a time to live."""
+    s.store.put("instance", "data")
+    s.client().register("instance", LONG_TTL_MS, "service", "address").opening.fails_with("condition_failed")
+    expect_equal(s.store.get("instance"), "data")
+
+
+@scenario
 def readers_restart_after_a_crash(s: Stage) -> None:
     """A new cache has all keys, and a new watch continues after the revision that the dead process has saved."""
     saved = s.store.put("seen", "1")

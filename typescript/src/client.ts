@@ -440,7 +440,7 @@ export class Client implements AsyncDisposable {
    * is aborted. If the lease exists, as after a crash, this waits for it to expire.
    *
    * @param values From 1 to 1,000 keys with their values, which appear and disappear together.
-   * @throws {ConditionFailedError} The lease's key still exists after `ttl`, `grace` and the client's timeout.
+   * @throws {ConditionFailedError} The lease is being renewed, or outlasts `ttl`, `grace` and the client's timeout.
    * @throws {NotAppliedError} A write was refused, no leader or quorum was found in time, or the client was closed.
    * @throws {UnknownOutcomeError} The keys may have been created. They are then deleted, or left to expire.
    * @example

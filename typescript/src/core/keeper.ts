@@ -2,6 +2,7 @@
 
 import { ConditionFailedError, LockLostError, messageOf, QuorateError } from "../errors.js";
 import type { Election, Lock, Registration } from "../handles.js";
+import type { Entry } from "../values.js";
 import { acquire } from "./acquisition.js";
 import type { Calls } from "./calls.js";
 import type { Claim } from "./claim.js";
@@ -241,10 +242,11 @@ export class Registrant extends Keeper implements Registration {
     return false;
   }
 
-  /** Outlasts the lease of a process that has crashed. A lease that lasts longer has a living owner. */
+  /** Outlasts the lease of a process that has crashed. A lease that is renewed, or lasts longer, has a living owner. */
   async #waitForName(): Promise<Claim> {
     const { ttl, grace = 0, description } = this.claimKey;
     const deadline = now() + ttl + grace + this.calls.settings.timeout;
+    let first: Entry | undefined;
     for (;;) {
       try {
         return await this.acquire();
@@ -252,7 +254,9 @@ export class Registrant extends Keeper implements Registration {
         if (!(error instanceof ConditionFailedError) || this.stopped.aborted) {
           throw error;
         }
-        if (now() >= deadline) {
+        const latest = await this.claimKey.store.get(this.key, backgroundScope(this.stopped));
+        first ??= latest;
+        if (now() >= deadline || (first && latest && staysInUse(first, latest))) {
           const { problem } = error;
           throw new ConditionFailedError(`${description} is still in use: give each process its own name`, { problem });
         }
@@ -261,4 +265,9 @@ export class Registrant extends Keeper implements Registration {
       await sleep(NAME_POLL_MS, this.stopped);
     }
   }
+}
+
+/** Whether a key has been written between two reads, or will never expire. */
+function staysInUse(first: Entry, latest: Entry): boolean {
+  return latest.expiresAtMs === undefined || latest.revision.toString() !== first.revision.toString();
 }

@@ -327,7 +327,7 @@ class Client:
             w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
 
         Raises:
-            ConditionFailedError: The lease's key still exists after `ttl`, `grace` and the client's timeout.
+            ConditionFailedError: The lease is being renewed, or outlasts `ttl`, `grace` and the client's timeout.
             NotAppliedError: A write was refused, no leader or quorum was found in time, or the client was closed.
             UnknownOutcomeError: The keys may have been created. They are then deleted, or left to expire.
         """

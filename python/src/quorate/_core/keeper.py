@@ -9,6 +9,7 @@ from typing import Callable
 
 from .._errors import ConditionFailedError, LockLostError, QuorateError
 from .._operations import Op, seconds
+from .._values import Entry
 from .claim import Claim
 from .claim_key import ClaimKey
 from .failures import FailureLog, may_pass
@@ -271,15 +272,26 @@ class Registrant(Keeper):
         return False
 
     async def _wait_for_name(self) -> Claim:
-        """Outlasts the lease of a process that has crashed. A lease that lasts longer has a living owner."""
+        """Outlasts the lease of a process that has crashed. A lease that is renewed or lasts longer has an owner."""
         grace = seconds("grace", self.key.grace) if self.key.grace else 0
         deadline = self._runtime.now() + self.key.ttl + grace + self._calls.timeout
+        first: Entry | None = None
+        has_warned = False
         while True:
             try:
                 return await self._acquire()
             except ConditionFailedError as error:
-                if self._runtime.now() >= deadline:
+                latest = await self.key.store.get(self.key.name)
+                first = first or latest
+                if self._runtime.now() >= deadline or (first and latest and _stays_in_use(first, latest)):
                     message = f"{self.key} is still in use: give each process its own name"
                     raise ConditionFailedError(message, error.problem) from None
-                self._failures.on_failure(error)
+                if not has_warned:
+                    has_warned = True
+                    self._runtime.log.warning("%s is in use, so the client waits for it to expire", str(self.key))
             await self._stopping.wait(self._runtime.now() + NAME_POLL_SECONDS)
+
+
+def _stays_in_use(first: Entry, latest: Entry) -> bool:
+    """Whether a key has been written between two reads, or will never expire."""
+    return latest.expires_at_ms is None or latest.revision != first.revision

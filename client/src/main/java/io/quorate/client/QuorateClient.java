@@ -497,7 +497,7 @@ public final class QuorateClient implements AutoCloseable {
    * crash of this service, the call waits for that lease to expire.
    *
    * @param values by key
-   * @throws ConditionFailedException if the name is still in use after the time to live, the grace
+   * @throws ConditionFailedException if that lease is being renewed, or outlasts the time to live, the grace
    *     period and the timeout
    */
   public Registration register(
@@ -511,7 +511,8 @@ public final class QuorateClient implements AutoCloseable {
         caller.threads(),
         name,
         ttl.plus(grace).plus(timeout),
-        () -> lease(name, ttl, grace, quorum).attachOrClose(puts));
+        () -> lease(name, ttl, grace, quorum).attachOrClose(puts),
+        () -> get(name));
   }
 
   /**

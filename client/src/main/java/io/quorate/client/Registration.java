@@ -5,6 +5,7 @@ import io.quorate.client.call.Retries;
 import io.quorate.client.thread.ClientThreads;
 import io.quorate.client.thread.Warnings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -37,29 +38,50 @@ public final class Registration implements AutoCloseable {
   private volatile boolean closed;
 
   private Registration(
-      Locks locks, ClientThreads threads, String name, Duration wait, Supplier<Lease> creation) {
+      Locks locks,
+      ClientThreads threads,
+      String name,
+      Duration wait,
+      Supplier<Lease> creation,
+      Supplier<Optional<KeyValue>> read) {
     this.locks = locks;
     this.threads = threads;
     this.warnings = new Warnings(threads.callbacks(), "the registration " + name);
     this.creation = creation;
-    this.lease = createOnceFree(name, wait);
+    this.lease = createOnceFree(name, wait, read);
   }
 
-  /** Makes the first registration. If the name is in use, waits this long for it. */
+  /**
+   * Makes the first registration.
+   *
+   * @param wait how long to wait for a name that is in use, unless its lease is being renewed
+   * @param read gets the key of the lease
+   */
   static Registration open(
-      Locks locks, ClientThreads threads, String name, Duration wait, Supplier<Lease> creation) {
-    Registration registration = new Registration(locks, threads, name, wait, creation);
+      Locks locks,
+      ClientThreads threads,
+      String name,
+      Duration wait,
+      Supplier<Lease> creation,
+      Supplier<Optional<KeyValue>> read) {
+    Registration registration = new Registration(locks, threads, name, wait, creation, read);
     registration.onCreated();
     return registration;
   }
 
-  private Lease createOnceFree(String name, Duration wait) {
+  private Lease createOnceFree(String name, Duration wait, Supplier<Optional<KeyValue>> read) {
+    KeyValue first = null;
     long startNanos = System.nanoTime();
     do {
       try {
         return creation.get();
       } catch (ConditionFailedException failed) {
-        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(wait) > 0) {
+        KeyValue latest = read.get().orElse(null);
+        if (first == null) {
+          first = latest;
+        }
+        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(wait) > 0
+            || (first != null && latest != null && staysInUse(first, latest))) {
           throw failed.isLeaseMissing()
               ? failed
               : new ConditionFailedException(
@@ -70,6 +92,11 @@ public final class Registration implements AutoCloseable {
       }
     } while (Retries.sleep(NAME_POLL_MILLIS));
     throw Failures.interrupted();
+  }
+
+  /** Whether a key has been written between two reads, or will never expire. */
+  private static boolean staysInUse(KeyValue first, KeyValue latest) {
+    return latest.expiresAt().isEmpty() || !latest.revision().equals(first.revision());
   }
 
   private void onCreated() {
