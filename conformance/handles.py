@@ -138,6 +138,9 @@ class Client(Handle):
     def append(self, key: str, value: str) -> Call:
         return self._call("append", key=key, value=value)
 
+    def copy(self, source: str, key: str) -> Call:
+        return self._call("copy", source=source, key=key)
+
     def update(self, key: str, value: str) -> Call:
         return self._call("update", key=key, value=value)
 

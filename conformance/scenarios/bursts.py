@@ -6,6 +6,7 @@ import threading
 import time
 from typing import Callable
 
+from .. import responses
 from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
@@ -125,6 +126,58 @@ def updates_come_in_a_burst(s: Stage) -> None:
 def transactions_come_in_a_burst(s: Stage) -> None:
     """A client's transactions take turns once they have had a conflict, and all succeed."""
     expect_turns(s, Client.append)
+
+
+@scenario
+def transactions_share_a_key_that_they_only_read(s: Stage) -> None:
+    """After conflicts on that key, each transaction is repeated without waiting for the others."""
+    s.store.put("rate", "1")
+    client, rows = s.connected_client(), [f"row-{number}" for number in range(4)]
+    conflicts = s.a.on(is_write, before(lambda: s.store.put("rate", "1")), ALWAYS)
+    calls = [client.copy("rate", row) for row in rows]
+
+    def count_commits(row: str) -> int:
+        return sum(row.encode() in commit.body for commit in conflicts.requests)
+
+    s.wait_for(lambda: min(map(count_commits, rows)) > 3, "each transaction is repeated")
+    conflicts.end()
+    for call in calls:
+        call.succeeds()
+    expect_equal([s.store.get(row) for row in rows], ["1"] * len(rows))
+
+
+@scenario
+def transaction_reads_a_key_on_which_updates_queue(s: Stage) -> None:
+    """After a conflict on that key, the transaction waits for the updates that are ahead of it."""
+
+    def is_update(request: Request) -> bool:
+        return is_write(request) and not is_row(request)
+
+    s.store.put("k", "stale")
+    client, has_conflict = s.connected_client(), threading.Event()
+
+    def conflict_with_copy(exchange: Exchange) -> Response:
+        s.store.put("k", "fresh")
+        has_conflict.set()
+        return exchange.apply()
+
+    s.a.on(
+        lambda request: is_update(request) and b"stale" in request.body,
+        before(lambda: s.store.put("k", "fresh")),
+        ALWAYS,
+    )
+    refusals = s.a.on(is_update, responses.not_applied(responses.NO_LEADER), ALWAYS)
+    s.a.on(is_row, conflict_with_copy)
+    update = client.update("k", "x")
+    s.wait_for(lambda: refusals.requests, "the update has its turn")
+    copy = client.copy("k", "row-0")
+    s.wait_for(has_conflict.is_set, "the transaction has a conflict")
+    earlier = len(refusals.requests)
+    s.wait_for(lambda: len(refusals.requests) > earlier + 8, "the update keeps its turn")
+    refusals.end()
+    update.succeeds()
+    copy.succeeds()
+    expect_equal(s.store.get("row-0"), "freshx")
 
 
 @scenario

@@ -180,6 +180,9 @@ class Commands:
     def append(self, client: quorate.Client, key: str, value: str) -> None:
         client.transact(lambda transaction: transaction.put(key, transaction.get(key).text + value))
 
+    def copy(self, client: quorate.Client, source: str, key: str) -> None:
+        client.transact(lambda transaction: transaction.put(key, transaction.get(source).text))
+
     def take(self, client: quorate.Client, key: str) -> Message:
         result = client.batch([quorate.Op.get(key), quorate.Op.delete(key)])
         if result.reads_lost:

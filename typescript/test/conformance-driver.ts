@@ -29,6 +29,7 @@ interface Command {
   readonly token_file?: string;
   readonly ca?: string;
   readonly key: string;
+  readonly source: string;
   readonly prefix: string;
   readonly value: string;
   readonly amount: string;
@@ -101,6 +102,8 @@ function clientTarget(client: Client): Target {
     increment: async ({ key, amount }) => ({ sum: String(await client.increment(key, BigInt(amount))) }),
     append: ({ key, value }) =>
       client.transact(async (transaction) => transaction.put(key, `${(await transaction.get(key))?.text}${value}`)),
+    copy: ({ source, key }) =>
+      client.transact(async (transaction) => transaction.put(key, `${(await transaction.get(source))?.text}`)),
     async update({ key, value }) {
       await client.update(key, (entry) => `${entry?.text ?? ""}${value}`);
     },

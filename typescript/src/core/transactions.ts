@@ -15,8 +15,17 @@ import { type Queues, Turn } from "./turns.js";
 
 type Body<T> = (transaction: Transaction) => T | Promise<T>;
 
-/** The key in the message has changed since it was read. */
-class ConflictError extends Error {}
+/** A key has changed since it was read. */
+class ConflictError extends Error {
+  /** @param isWritten Whether the transaction also writes the key. */
+  constructor(
+    readonly key: string,
+    readonly isWritten: boolean,
+    cause: ConditionFailedError,
+  ) {
+    super(`the key ${key} has changed`, { cause });
+  }
+}
 
 export class Transactions {
   readonly #store: Store;
@@ -54,12 +63,12 @@ export class Transactions {
           throw error;
         }
         deadline ??= now() + this.#timeout;
-        if (now() >= deadline && !turn.isAdvancingOn(error.message)) {
-          const message = `there were conflicts until the timeout, last on the key ${error.message}`;
+        if (now() >= deadline && !turn.isAdvancingOn(error.key)) {
+          const message = `there were conflicts until the timeout, last on the key ${error.key}`;
           throw new ConditionFailedError(message, { cause: error.cause });
         }
         await backoff.pause();
-        deadline += await turn.take(error.message, signal);
+        deadline += await (error.isWritten ? turn.take(error.key, signal) : turn.waitForWriters(error.key, signal));
       }
     }
   }
@@ -162,7 +171,8 @@ class Attempt implements Transaction {
         throw error;
       }
       if (!error.problem.no_such_lease) {
-        throw new ConflictError(batch[error.index]?.key, { cause: error });
+        const key = batch[error.index]?.key ?? "";
+        throw new ConflictError(key, writes.has(key), error);
       }
       await this.#commit(new Map()); // the function may have chosen the lease from a stale read
       throw error;

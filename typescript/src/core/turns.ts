@@ -70,6 +70,21 @@ export class Turn {
     return Math.max(queue.advanced - arrived, 0);
   }
 
+  /**
+   * For a key that the transaction only reads. Waits behind those that write it, but keeps no turn, because readers
+   * cannot conflict with each other. A transaction that has a turn on another key goes on, or it would stall that queue.
+   *
+   * @returns As `take`.
+   */
+  async waitForWriters(key: string, signal: AbortSignal | undefined): Promise<number> {
+    if (!this.#queues.has(key) || (this.#place && this.#place.key !== key)) {
+      return 0;
+    }
+    const waited = await this.take(key, signal);
+    this.leave();
+    return waited;
+  }
+
   onServed(): void {
     if (this.#place) {
       this.#place.queue.advanced = now();

@@ -18,7 +18,12 @@ T = TypeVar("T")
 
 
 class _ConflictError(Exception):
-    """The key in the message has changed since it was read."""
+    """A key has changed since it was read."""
+
+    def __init__(self, key: str, is_written: bool) -> None:
+        super().__init__(f"the key {key} has changed")
+        self.key = key
+        self.is_written = is_written  # whether the transaction also writes the key
 
 
 class Attempt:
@@ -79,7 +84,8 @@ class Attempt:
                 await self._store.batch(batch, self._w)
         except ConditionFailedError as error:
             if not error.problem.get("no_such_lease"):
-                raise _ConflictError(batch[error.index]._fields["key"]) from None
+                key = batch[error.index]._fields["key"]
+                raise _ConflictError(key, key in writes) from None
             await self._commit({})  # the function may have chosen the lease from a stale read
             raise
 
@@ -111,15 +117,16 @@ class _Transaction:
         is_nested = task in queues.callers  # the outer transaction may have the turn, and would wait for this one
         if key is not None and not queues.is_contended(key):
             key = None
+        is_written = True
         try:
             queues.callers.add(task)
             while True:
                 if key is not None and not is_nested:
-                    await self._take_turn(key)
+                    await (self._take_turn(key) if is_written else self._wait_for_writers(key))
                 try:
                     return await self._attempt(function)
                 except _ConflictError as conflict:
-                    key = str(conflict)
+                    key, is_written = conflict.key, conflict.is_written
                 await self._on_conflict(key)
         finally:
             if not is_nested:
@@ -135,6 +142,16 @@ class _Transaction:
             if not earlier:
                 self._place.on_first_attempt(self._started)
             self._deadline += await self._place.wait(self._store.calls.timeout)
+
+    async def _wait_for_writers(self, key: str) -> None:
+        """For a key that the transaction only reads. Keeps no turn, because readers cannot conflict with each other."""
+        place = self._place
+        if place and not place.has_left and place.key != key:
+            return  # a wait would stall the queue in which this transaction has the turn
+        if self._store.queues.is_contended(key):
+            await self._take_turn(key)
+        if self._place:
+            self._place.leave()
 
     async def _attempt(self, function: Callable[[Attempt], Awaitable[T]]) -> T:
         is_served = True

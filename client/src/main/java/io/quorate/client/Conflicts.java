@@ -14,8 +14,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the updates and transactions of one client. Those that conflict on a key take turns, or
- * else n calls would need about n² attempts. The turns are not needed for correctness. Thread-safe.
+ * Repeats the updates and transactions of one client. Those that conflict on a key which they write
+ * take turns, or else n calls would need about n² attempts. The turns are not needed for
+ * correctness. Thread-safe.
  */
 final class Conflicts {
 
@@ -44,11 +45,49 @@ final class Conflicts {
   }
 
   <T extends @Nullable Object> T run(Attempt<T> attempt) {
-    try {
-      return attempt.run();
-    } catch (ConflictException conflict) {
-      return runInTurn(conflict.key, attempt);
+    Retries retries = null;
+    while (true) {
+      try {
+        return attempt.run();
+      } catch (ConflictException conflict) {
+        if (conflict.written) {
+          return runInTurn(conflict.key, attempt);
+        }
+        if (retries == null) {
+          retries = new Retries(timeout);
+        }
+        pause(retries, conflict);
+        retries = retries.extendedBy(awaitWriters(conflict.key));
+      }
     }
+  }
+
+  /**
+   * For a key that the attempt only reads. Waits behind those that write it, but keeps no turn,
+   * because readers cannot conflict with each other. Returns the time spent behind served calls.
+   */
+  private Duration awaitWriters(String key) {
+    if (!isContended(key) || queued.contains(Thread.currentThread())) {
+      return Duration.ZERO;
+    }
+    long joinedNanos = System.nanoTime();
+    Turns turns;
+    Turns.Turn turn;
+    synchronized (this) {
+      turns = queueOf(key);
+      turn = turns.joinLast();
+    }
+    try {
+      await(turn, turns);
+      long stalledNanos = turns.stalledNanos(joinedNanos);
+      return Duration.ofNanos(System.nanoTime() - joinedNanos - stalledNanos);
+    } finally {
+      leave(key, turns, turn);
+    }
+  }
+
+  private synchronized Turns queueOf(String key) {
+    return queues.computeIfAbsent(key, uncontended -> new Turns());
   }
 
   private synchronized boolean isContended(String key) {
@@ -62,7 +101,7 @@ final class Conflicts {
     Turns turns;
     Turns.Turn turn;
     synchronized (this) {
-      turns = queues.computeIfAbsent(key, uncontended -> new Turns());
+      turns = queueOf(key);
       turn = turns.joinLast();
     }
     try {
@@ -103,10 +142,14 @@ final class Conflicts {
       try {
         return attempt.run();
       } catch (ConflictException conflict) {
-        if (!retries.pause()) {
-          throw Thread.currentThread().isInterrupted() ? Failures.interrupted() : conflict.failure;
-        }
+        pause(retries, conflict);
       }
+    }
+  }
+
+  private static void pause(Retries retries, ConflictException conflict) {
+    if (!retries.pause()) {
+      throw Thread.currentThread().isInterrupted() ? Failures.interrupted() : conflict.failure;
     }
   }
 

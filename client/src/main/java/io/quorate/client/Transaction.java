@@ -142,6 +142,7 @@ public final class Transaction {
         String key = operation.item.key();
         throw new ConflictException(
             key,
+            writes.containsKey(key),
             new ConditionFailedException(
                 "the transaction had conflicts until its timeout, last on the key " + key, 0));
       }

@@ -30,6 +30,13 @@ public final class Retries {
         Math.min(GRACE.toNanos(), Math.max(MIN_FINAL_GRACE.toNanos(), timeout.toNanos() / 10));
   }
 
+  /** Goes on with the same pauses until a later deadline. */
+  public Retries extendedBy(Duration time) {
+    Retries extended = new Retries(remaining().plus(time));
+    extended.pauseMillis = pauseMillis;
+    return extended;
+  }
+
   /** When the wait for the last response ends. That response may settle a write's outcome. */
   long cutoffNanos() {
     return deadlineNanos + finalGraceNanos;

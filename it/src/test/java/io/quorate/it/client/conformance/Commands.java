@@ -53,7 +53,8 @@ final class Commands {
       case "get" -> get(client(command), key, command.path("from_follower").asBoolean());
       case "put" -> Messages.object().put("revision", put(command).revision().toString());
       case "increment" -> increment(client(command), key, command.path("amount").asLong());
-      case "append" -> append(client(command), key, text(command, "value"));
+      case "append" -> copy(client(command), key, key, text(command, "value"));
+      case "copy" -> copy(client(command), text(command, "source"), key, "");
       case "update" -> update(client(command), key, text(command, "value"));
       case "get_all" -> getAll(client(command), key);
       case "take" -> take(client(command), key);
@@ -157,14 +158,14 @@ final class Commands {
     return Messages.object().put("sum", sum.toString());
   }
 
-  private JsonNode append(QuorateClient client, String key, String suffix) throws Throwable {
-    Function<Transaction, JsonNode> append =
+  private JsonNode copy(QuorateClient client, String source, String key, String suffix) throws Throwable {
+    Function<Transaction, JsonNode> copy =
         transaction -> {
-          transaction.put(key, transaction.get(key).orElseThrow().text() + suffix);
+          transaction.put(key, transaction.get(source).orElseThrow().text() + suffix);
           return Messages.object();
         };
     return form.call(
-        client, sync -> sync.transact(append), async -> async.transact(append, Quorum.DEFAULT));
+        client, sync -> sync.transact(copy), async -> async.transact(copy, Quorum.DEFAULT));
   }
 
   private JsonNode update(QuorateClient client, String key, String suffix) throws Throwable {
