@@ -10,7 +10,7 @@ from typing import Callable
 from .checks import ScenarioError, expect
 from .driver import Driver, Message
 
-KEY_FIELDS = ("key", "prefix", "attach", "source")
+KEY_FIELDS = ("key", "prefix", "attach", "source", "writes")
 
 
 @dataclass(frozen=True)

@@ -117,6 +117,10 @@ class Task(Claim):
     def finish(self) -> None:
         self._call("finish").succeeds()
 
+    def outcome(self) -> Message:
+        """Waits for the end of the call of `with_lock`."""
+        return self._call("outcome").succeeds()
+
     def _terms(self) -> list[bool]:
         return [message["leading"] for message in self.notifications if "leading" in message]
 
@@ -168,10 +172,10 @@ class Client(Handle):
     def register(self, key: str, ttl_ms: int, attach: str, value: str) -> Claim:
         return Claim(self._channel, "register", on=self._name, key=key, ttl_ms=ttl_ms, attach=attach, value=value)
 
-    def campaign(self, key: str, ttl_ms: int, **options: bool) -> Task:
+    def campaign(self, key: str, ttl_ms: int, **options: bool | str) -> Task:
         return Task(self._channel, "campaign", on=self._name, key=key, ttl_ms=ttl_ms, **options)
 
-    def with_lock(self, key: str, ttl_ms: int, **options: bool) -> Task:
+    def with_lock(self, key: str, ttl_ms: int, **options: bool | str) -> Task:
         return Task(self._channel, "with_lock", on=self._name, key=key, ttl_ms=ttl_ms, **options)
 
 

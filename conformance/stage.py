@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Callable, TypeVar
 
 from .calls import Call, Channel
-from .checks import ScenarioError, wait_for
+from .checks import ScenarioError, expect, wait_for
 from .cluster import Cluster
 from .driver import Driver, DriverError
 from .handles import Client
@@ -75,6 +75,9 @@ class Stage:
     def expect_warning(self, key: str) -> None:
         """Waits for a warning that names the key."""
         self.wait_for(lambda: self._count_warnings(self._channel.prefix + key), f"the client warns about {key}")
+
+    def expect_no_warning(self, key: str) -> None:
+        expect(not self._count_warnings(self._channel.prefix + key), f"the client does not warn about {key}")
 
     @contextmanager
     def expecting_warning(self, key: str, node: Node) -> Iterator[None]:

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import time
+
 from .. import responses
 from ..checks import expect, expect_equal
 from ..handles import Client, Task
 from ..messages import Request
-from ..rules import ALWAYS, is_write
+from ..rules import ALWAYS, before, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import LONG_TTL_MS, TTL_MS, is_waiting
 from .recoveries import is_write_of, record_statuses
 from .starts import start_objects
+
+LOOP_TIMEOUT_MS = 8_000  # half of it is enough for a task to end, even on a busy machine
 
 
 def start_tasks(holder: Client, candidate: Client, ttl_ms: int, **options: bool) -> dict[str, Task]:
@@ -90,6 +94,69 @@ def tasks_outlast_the_timeout_of_a_close(s: Stage) -> None:
         task.put("k", "v").fails_with("lock_lost", "unavailable")
         expect(s.store.get(key), f"the key {key} stays while its task runs")
         task.finish()
+
+
+@scenario
+def tasks_end_just_after_the_timeout_of_a_close(s: Stage) -> None:
+    """The close still waits for the releases, because a loop may end only at its first refused write."""
+    client = s.connected_client(timeout_ms=LOOP_TIMEOUT_MS)
+    tasks = start_tasks(client, client, LONG_TTL_MS)
+    s.a.on(is_release, before(lambda: time.sleep(0.3)), ALWAYS)
+    close = client.close()
+    for key in tasks:
+        s.expect_warning(key)
+    for task in tasks.values():
+        task.finish()
+    close.succeeds()
+    expect_equal([s.store.get(key) for key in tasks], [None, None])
+
+
+@scenario
+def leader_writes_until_it_is_refused(s: Stage) -> None:
+    """A leader that never checks its lock is refused before the timeout of a close, which then releases the lock."""
+    client = s.connected_client(timeout_ms=LOOP_TIMEOUT_MS)
+    client.campaign("leader", LONG_TTL_MS, writes="k").opened()
+    s.wait_for(lambda: s.store.get("k"), "the leader writes")
+    client.close().succeeds()
+    expect_equal(s.store.get("leader"), None)
+    s.expect_no_warning("leader")
+
+
+@scenario
+def leader_writes_late_in_a_close(s: Stage) -> None:
+    """A leader that checks its lock may still write after the time that is given to one that does not."""
+    client = s.connected_client(timeout_ms=2 * LOOP_TIMEOUT_MS)
+    election = client.campaign("leader", LONG_TTL_MS, linger=True).opened()
+    election.reports(True)
+    close = client.close()
+    election.lingers()
+    expect(not close.ends_within(0.6 * LOOP_TIMEOUT_MS / 1000), "close waits for the task")
+    election.put("k", "last step").succeeds()
+    election.finish()
+    close.succeeds()
+
+
+@scenario
+def task_is_cut_short_by_a_close(s: Stage) -> None:
+    """The task ends, and its call reports no success if the task has found its lock not held."""
+    client = s.client()
+    task = client.with_lock("lock", LONG_TTL_MS).opened()
+    task.reports(True)
+    client.close().succeeds()
+    outcome = task.outcome()
+    expect(not outcome["succeeded"] or outcome["held"], "the call does not report half a job as done")
+
+
+@scenario
+def tasks_wait_for_the_close_of_their_clients(s: Stage) -> None:
+    """Neither close waits for the task that has called it, and the locks are released."""
+    tasks = [
+        s.client().with_lock("lock", LONG_TTL_MS, awaits_close=True),
+        s.client().campaign("leader", LONG_TTL_MS, awaits_close=True),
+    ]
+    for task in tasks:
+        task.opened().reports(True, False)
+    s.wait_for(lambda: not s.store.get("lock") and not s.store.get("leader"), "the locks are released")
 
 
 @scenario

@@ -9,6 +9,7 @@ import queue
 import signal
 import sys
 import threading
+import time
 from concurrent.futures import CancelledError
 from contextlib import suppress
 from datetime import datetime, timezone
@@ -31,6 +32,7 @@ ERRORS = {
 }
 
 POLL_SECONDS = 0.05
+WRITE_PAUSE_SECONDS = 0.2
 
 printing = threading.Lock()
 
@@ -67,20 +69,33 @@ class Task:
     election: quorate.Election
     close: Callable[[], object]
 
-    def __init__(self, client: Any, handle: str, linger: bool = False, closes_client: bool = False) -> None:
+    def __init__(
+        self,
+        client: Any,
+        handle: str,
+        linger: bool = False,
+        closes_client: bool = False,
+        awaits_close: bool = False,
+        writes: str | None = None,
+    ) -> None:
         self.lock: Any = None
         self.aborted = threading.Event()
         self.finished = threading.Event()
+        self.block_ended = threading.Event()
         self._client = client
         self._handle = handle
         self._linger = linger
-        self._closes_client = closes_client
+        self._closes_client = closes_client or awaits_close
+        self._writes = writes
 
     def run(self, lock: quorate.Lock) -> None:
         self.lock = lock
         self._notify(leading=True)
         if self._closes_client:
             self._client.close()
+        while self._writes:
+            lock.write(quorate.Op.put(self._writes, "v"))
+            time.sleep(WRITE_PAUSE_SECONDS)
         while not lock.wait_ended(POLL_SECONDS) and not self.aborted.is_set():
             pass
         if self._linger:
@@ -92,6 +107,9 @@ class Task:
         """An election cancels its task, but a block has to watch its lock."""
         self.lock = lock
         self._notify(leading=True)
+        while self._writes:
+            await lock.write(quorate.Op.put(self._writes, "v"))
+            await asyncio.sleep(WRITE_PAUSE_SECONDS)
         with suppress(asyncio.CancelledError):
             if self._closes_client:
                 await self._client.close()
@@ -107,10 +125,13 @@ class Task:
     def run_block(self, key: str, ttl: float) -> None:
         with suppress(quorate.QuorateError), self._client.lock(key, ttl) as lock:
             self.run(lock)
+        self.block_ended.set()
 
     async def run_async_block(self, key: str, ttl: float) -> None:
-        async with self._client.lock(key, ttl) as lock:
-            await self.run_async(lock, is_block=True)
+        with suppress(quorate.QuorateError):
+            async with self._client.lock(key, ttl) as lock:
+                await self.run_async(lock, is_block=True)
+        self.block_ended.set()
 
     def _notify(self, **state: bool) -> None:
         emit({"from": self._handle, **state})
@@ -233,7 +254,7 @@ class Commands:
     def state_of_register(self, registration: quorate.Registration) -> Message:
         return {"held": registration.held}
 
-    def campaign(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: bool) -> Task:
+    def campaign(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: Any) -> Task:
         task = Task(unwrap(client), handle, **options)
         task.election = client.campaign(key, ttl_ms / 1000, task.run_async if self._bridge else task.run)
         task.close = task.election.close
@@ -246,7 +267,7 @@ class Commands:
             ended = True
         return {"held": task.election.is_leader, "ended": ended}
 
-    def with_lock(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: bool) -> Task:
+    def with_lock(self, client: quorate.Client, handle: str, key: str, ttl_ms: int, **options: Any) -> Task:
         task = Task(unwrap(client), handle, **options)
         if self._bridge:
             task.close = self._bridge.start(task.run_async_block(key, ttl_ms / 1000)).cancel
@@ -257,6 +278,11 @@ class Commands:
 
     def finish(self, task: Task) -> None:
         task.finished.set()
+
+    def outcome(self, task: Task) -> Message:
+        """A `with` block has no result."""
+        task.block_ended.wait()
+        return {"succeeded": False}
 
 
 def texts(cache: quorate.Cache) -> dict[str, str]:

@@ -369,7 +369,8 @@ export class Client implements AsyncDisposable {
    * the client, is passed on to `lock.signal`, and the lock is kept for the task to end. Also throws the errors of
    * `lock` and of the task.
    *
-   * @throws {LockLostError} The task has returned, but the lock was lost before that. The task's effects remain.
+   * @throws {LockLostError} The task has returned, but the lock was lost before that, or closing the client may have
+   *   cut the task short. The task's effects remain.
    * @example
    * ```ts
    * await client.withLock("import", { ttl: 10_000 }, async (lock) => {
@@ -459,9 +460,9 @@ export class Client implements AsyncDisposable {
 
   /**
    * Ends watches and waits for locks, and tells the tasks of `withLock` and `campaign` to stop. They have one
-   * timeout for that, in which their locks are renewed and calls still work, so do not await this within a task. Then
-   * ends the caches, and releases all locks and leases within one timeout. Later calls throw UnavailableError. Never
-   * throws.
+   * timeout for that, in which their locks are renewed and calls still work. Then ends the caches, and releases all
+   * locks and leases within one timeout. Does not wait for a task that awaits the result. Later calls throw
+   * UnavailableError. Never throws.
    *
    * @example
    * ```ts

@@ -14,7 +14,7 @@ import {
   type Watch,
   type WatchEvent,
 } from "quorate";
-import { aborted } from "./support/helpers.js";
+import { aborted, sleep } from "./support/helpers.js";
 import { transportOptions } from "./support/transport.js";
 
 /** Has only the fields of its `op`. */
@@ -45,6 +45,8 @@ interface Command {
   readonly attach: string;
   readonly linger?: boolean;
   readonly closes_client?: boolean;
+  readonly awaits_close?: boolean;
+  readonly writes?: string;
 }
 
 /** The commands that an object takes, by their `op`. */
@@ -59,6 +61,8 @@ const ERRORS: Readonly<Record<string, string>> = {
   LockLostError: "lock_lost",
   AbortError: "cancelled",
 };
+
+const WRITE_PAUSE_MS = 200;
 
 const targets = new Map<string, Target>();
 const warnings: string[] = [];
@@ -137,8 +141,11 @@ function clientTarget(client: Client): Target {
     with_lock(command) {
       const { task, target } = newTask(client, command);
       const controller = new AbortController();
-      client.withLock(command.key, { ttl: command.ttl_ms, signal: controller.signal }, task).catch(() => {});
-      return { ...target, close: () => controller.abort() };
+      const outcome = client.withLock(command.key, { ttl: command.ttl_ms, signal: controller.signal }, task).then(
+        (held) => ({ succeeded: true, held }),
+        () => ({ succeeded: false }),
+      );
+      return { ...target, outcome: () => outcome, close: () => controller.abort() };
     },
     ...closable(client),
   };
@@ -183,15 +190,22 @@ async function putFenced(lock: Lock, { key, value, if_absent }: Command): Promis
 }
 
 /** The task of `campaign` or `withLock`, and the commands that it takes. */
-function newTask(client: Client, command: Command): { task: (lock: Lock) => Promise<void>; target: Target } {
+function newTask(client: Client, command: Command): { task: (lock: Lock) => Promise<boolean>; target: Target } {
   const from = command.handle;
   const finished = new AbortController();
   let latest: Lock;
-  const task = async (lock: Lock): Promise<void> => {
+  const task = async (lock: Lock): Promise<boolean> => {
     latest = lock;
     emit({ from, leading: true });
     if (command.closes_client) {
       void client.close();
+    }
+    if (command.awaits_close) {
+      await client.close();
+    }
+    while (command.writes) {
+      await lock.write([Op.put(command.writes, "v")]);
+      await sleep(WRITE_PAUSE_MS);
     }
     await aborted(lock.signal);
     if (command.linger) {
@@ -199,6 +213,7 @@ function newTask(client: Client, command: Command): { task: (lock: Lock) => Prom
       await aborted(finished.signal);
     }
     emit({ from, leading: false });
+    return lock.held;
   };
   return { task, target: { put: (write) => putFenced(latest, write), finish: () => finished.abort() } };
 }

@@ -4,6 +4,7 @@ import "./unit/arguments.js";
 import "./unit/browser.js";
 import "./unit/caches.js";
 import "./unit/claims.js";
+import "./unit/closing.js";
 import "./unit/codes.js";
 import "./unit/connecting.js";
 import "./unit/copies.js";

@@ -25,6 +25,7 @@ class ClaimHandle:
     @property
     def held(self) -> bool:
         """Whether the key cannot have expired yet, and is not known to be deleted. Closing also makes this false."""
+        self._claim.is_checked = True
         return self._claim.is_held()
 
     def _has_ended(self) -> bool:

@@ -16,12 +16,15 @@ import type { Item } from "./item.js";
 import { statusOf } from "./refusals.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope, type Scope } from "./scope.js";
-import { onAbort } from "./signals.js";
-import { now, sleep, startTimer, type Timer, TIMER_SLACK_MS } from "./time.js";
+import { ignore, onAbort } from "./signals.js";
+import { type Awaiters, Task } from "./task.js";
+import { now, sleep, startTimer, type Timer, TIMER_SLACK_MS, within } from "./time.js";
 
 export const RETRY_MS = 100;
 const RENEWAL_SHARE = 0.6; // a renewal starts when this share of the time to live is left of the validity
 const WAKE_UP_CHECK_MS = 1000; // timers stand still while the machine sleeps, so the clock is also polled
+const UNAWARE_SHARE = 0.25; // of the timeout: how long a leader that never checks its lock may write once it is stopped
+const OVERDUE_SHARE = 0.5; // of the timeout: how long a close waits for a task whose calls have begun to fail
 
 export function warnOfFailedRelease(key: ClaimKey, cause: unknown): void {
   const message = `cannot release ${key.description}, so it is left to expire: ${messageOf(cause)}`;
@@ -36,8 +39,17 @@ export class Claim implements Resource {
   /** Invariant: aborted unless the state is `held`. */
   readonly #ended = new AbortController();
   readonly #stopped = new AbortController();
-  #hasTask = false;
+  readonly #endsWithClient: boolean;
+  /** Set from the start of a task until `release`. */
+  #task: Task | undefined;
   #taskLimit: Timer | undefined;
+  #stoppedAt = Infinity;
+  #isOverdue = false;
+  /** Whether the holder has ever read `held` or `signal`, and so can learn of a stop. */
+  #isChecked = false;
+  /** Aborted once the task awaits the close of the client. */
+  readonly #closeAwaited = new AbortController();
+  readonly #releaseCalled = new AbortController();
   readonly #failures: FailureLog;
   #loss: LockLostError | undefined;
   #validUntil = -Infinity;
@@ -50,6 +62,7 @@ export class Claim implements Resource {
     this.token = grant.write.revision.version;
     this.#calls = key.store.calls;
     this.#failures = new FailureLog(this.#calls.settings, `renew ${key.description}`);
+    this.#endsWithClient = endsWithClient;
     if (endsWithClient) {
       this.#calls.resources.add(this);
     }
@@ -82,9 +95,28 @@ export class Claim implements Resource {
     return this.#loss;
   }
 
+  get awaitsClose(): boolean {
+    return this.#closeAwaited.signal.aborted;
+  }
+
+  /** Whether a stop may have made the task return before its work was done. */
+  get mayHaveCutTaskShort(): boolean {
+    return this.#stoppedAt < Infinity && (this.#isChecked || this.#calls.resources.hasEndedSilently);
+  }
+
+  /** The task of an election runs until it is told to stop. If it never checks its lock, only a refusal tells it. */
+  get #refusesWrites(): boolean {
+    const isUnaware = !this.#endsWithClient && !this.#isChecked;
+    return isUnaware && now() >= this.#stoppedAt + UNAWARE_SHARE * this.#calls.settings.timeout;
+  }
+
+  onChecked(): void {
+    this.#isChecked = true;
+  }
+
   /** Applies a batch with a condition on the key. */
   async write(items: readonly Item[], scope: Scope): Promise<BatchResult> {
-    if (this.#isValid) {
+    if (this.#isValid && !this.#refusesWrites) {
       try {
         return await this.key.store.batch([...items, this.key.fence()], this.key.w, scope);
       } catch (error) {
@@ -98,31 +130,64 @@ export class Claim implements Resource {
   }
 
   /** From now until `release`, closing the client does not delete the key, which would admit a second holder. */
-  beginTask(): void {
-    this.#hasTask = true;
+  runTask<T>(body: () => T | Promise<T>): Promise<T> {
+    this.#task = new Task();
+    return this.#task.run(body);
   }
 
   release(): Promise<void> {
-    this.#hasTask = false;
+    this.#task = undefined;
+    this.#releaseCalled.abort();
     return this.#release(Infinity);
   }
 
-  stop(reason: unknown): void {
-    if (this.#hasTask && !this.stopSignal.aborted) {
-      const deadline = now() + this.#calls.settings.timeout;
-      const advice = "it must end once lock.signal is aborted, and must not await close()";
-      this.#taskLimit = startTimer(deadline, () => this.#lose(`its task has not stopped in time: ${advice}`));
+  /** The client is closing. */
+  stop(reason: Error): void {
+    this.tellToStop(this.#lossError(reason.message, reason));
+  }
+
+  tellToStop(reason: unknown): void {
+    if (this.#task && !this.stopSignal.aborted) {
+      this.#stoppedAt = now();
+      this.#taskLimit = startTimer(this.#stoppedAt + this.#calls.settings.timeout, () => {
+        this.#isOverdue = true;
+        this.#lose("its task has not stopped in time: it must end once lock.signal is aborted");
+      });
     }
     this.#stopped.abort(reason);
   }
 
   waitForTask(): Promise<unknown> | undefined {
-    return this.#hasTask ? new Promise((resolve) => onAbort(this.signal, resolve)) : undefined;
+    if (!this.#task) {
+      return undefined;
+    }
+    return new Promise((resolve) => {
+      onAbort(this.signal, resolve);
+      onAbort(this.#closeAwaited.signal, resolve);
+    });
   }
 
+  onCloseAwaited(awaiters: Awaiters): void {
+    if (this.#task?.isAmong(awaiters)) {
+      this.#closeAwaited.abort();
+    }
+  }
+
+  /** A task that awaits the close has asked for the release, and may exit the process next. */
   async finish(deadline: number): Promise<void> {
-    if (!this.#hasTask) {
+    if (!this.#task || this.awaitsClose) {
       await this.#release(deadline, closedError());
+    }
+  }
+
+  /** A loop may end only at its first refused call. */
+  async waitForOverdueTask(deadline: number): Promise<void> {
+    if (this.#isOverdue && !this.awaitsClose) {
+      await sleep(
+        this.#stoppedAt + (1 + OVERDUE_SHARE) * this.#calls.settings.timeout - now(),
+        this.#releaseCalled.signal,
+      );
+      await within(this.#deletion ?? Promise.resolve(), deadline).catch(ignore);
     }
   }
 

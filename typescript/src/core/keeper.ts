@@ -13,6 +13,7 @@ import { HeldLock } from "./locks.js";
 import type { Resource } from "./resources.js";
 import { backgroundScope } from "./scope.js";
 import { ignore, onAbort } from "./signals.js";
+import type { Awaiters } from "./task.js";
 import { now, sleep, within } from "./time.js";
 
 const NAME_POLL_MS = 500;
@@ -47,7 +48,9 @@ abstract class Keeper implements Resource {
     return this.close();
   }
 
+  /** A task gets an AbortError, as when its election is closed. */
   stop(reason: Error): void {
+    this.#claim?.tellToStop(undefined);
     this.#stop(reason);
   }
 
@@ -55,11 +58,21 @@ abstract class Keeper implements Resource {
     return this.#claim?.waitForTask();
   }
 
+  onCloseAwaited(awaiters: Awaiters): void {
+    this.#claim?.onCloseAwaited(awaiters);
+  }
+
+  waitForOverdueTask(deadline: number): Promise<void> | undefined {
+    return this.#claim?.waitForOverdueTask(deadline);
+  }
+
   /** If the term has not ended by the deadline, its key is left to expire. */
   async finish(deadline: number): Promise<void> {
     this.#stop();
     await this.waitForTask();
-    await within(this.done, Math.min(deadline, this.#deadline)).catch(ignore);
+    if (!this.#claim?.awaitsClose) {
+      await within(this.done, Math.min(deadline, this.#deadline)).catch(ignore);
+    }
   }
 
   protected get isHeld(): boolean {
@@ -109,7 +122,7 @@ abstract class Keeper implements Resource {
   #stop(reason?: unknown): void {
     this.#deadline = Math.min(this.#deadline, now() + this.calls.settings.timeout);
     this.#controller.abort(reason);
-    this.#claim?.stop(reason);
+    this.#claim?.tellToStop(reason);
   }
 
   #warn(message: string, cause: unknown): void {
@@ -183,9 +196,8 @@ export class Candidate extends Keeper implements Election {
     return this.take(Infinity);
   }
 
-  protected async serve(claim: Claim): Promise<unknown> {
-    claim.beginTask();
-    return this.#task.call(undefined, new HeldLock(claim, claim.stopSignal));
+  protected serve(claim: Claim): Promise<unknown> {
+    return claim.runTask(() => this.#task.call(undefined, new HeldLock(claim, claim.stopSignal)));
   }
 
   protected isFinal(error: unknown): boolean {

@@ -22,10 +22,12 @@ class ClaimHandle {
   }
 
   get held(): boolean {
+    this.#claim.onChecked();
     return this.#claim.isHeld;
   }
 
   get signal(): AbortSignal {
+    this.#claim.onChecked();
     const own = this.#claim.signal; // reading it checks the clock
     return this.#signal ?? own;
   }
@@ -70,16 +72,20 @@ export async function runWithLock<T>(
   follow(controller, claim.stopSignal);
   const unfollow = follow(controller, signal);
   let result: T;
+  let isCutShort: boolean;
   try {
     controller.signal.throwIfAborted();
-    claim.beginTask();
-    result = await task(new HeldLock(claim, controller.signal));
+    result = await claim.runTask(() => task(new HeldLock(claim, controller.signal)));
+    isCutShort = claim.mayHaveCutTaskShort;
   } finally {
     unfollow();
     await claim.release();
   }
   if (claim.loss) {
     throw claim.loss;
+  }
+  if (isCutShort) {
+    throw claim.stopSignal.reason;
   }
   return result;
 }

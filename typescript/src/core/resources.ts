@@ -3,20 +3,29 @@
 import { closedError, RejectedError } from "../errors.js";
 import { ClaimLimits } from "./claim-limits.js";
 import type { Settings } from "./settings.js";
-import { now } from "./time.js";
+import { ignore } from "./signals.js";
+import { Awaiters } from "./task.js";
+import { now, within } from "./time.js";
 
 const MAX_CONCURRENT_RELEASES = 32;
+const AWAITERS_POLL_MS = 100; // a task may await the close some time after it has called it
 
 /** The steps of closing the client, in order. None of them throws. */
 export interface Resource {
   /** Whether `stop` waits until the tasks have ended, because their last steps may use this. */
   readonly outlastsTasks?: boolean;
+  /** Whether a task that uses this gets no error from `stop`, and may take its work for done. */
+  readonly endsSilently?: boolean;
   /** Ends a stream or a wait, or tells a task to stop. */
   stop(reason: Error): void;
   /** If a task runs under a lock, resolves once it no longer does, at the latest one timeout after `stop`. */
   waitForTask?(): Promise<unknown> | undefined;
+  /** Ends `waitForTask` if the task is among those that await the close. */
+  onCloseAwaited?(awaiters: Awaiters): void;
   /** Deletes what the resource has in the cluster. */
   finish?(deadline: number): Promise<void>;
+  /** Runs beside `finish`. If a task has outlasted its timeout, waits a little for its end and its release. */
+  waitForOverdueTask?(deadline: number): Promise<void> | undefined;
 }
 
 export class Resources {
@@ -28,6 +37,7 @@ export class Resources {
   /** While `draining`, nothing new is opened, but calls still work, so that tasks can finish their steps. */
   #state: "open" | "draining" | "closed" = "open";
   #closing: Promise<void> | undefined;
+  #hasEndedSilently = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -39,6 +49,11 @@ export class Resources {
 
   get isClosed(): boolean {
     return this.#state === "closed";
+  }
+
+  /** Whether closing has ended something without an error. */
+  get hasEndedSilently(): boolean {
+    return this.#hasEndedSilently;
   }
 
   /** Throws UnavailableError if the client is closed. */
@@ -69,13 +84,22 @@ export class Resources {
   }
 
   /** All tasks share one timeout, and then all releases share another. */
-  close(): Promise<void> {
+  async close(): Promise<void> {
     this.#closing ??= this.#closeAll([...this.#open]);
-    return this.#closing;
+    await Promise.resolve(); // by now, the caller awaits the result, if it does so at once
+    while (!this.isClosed) {
+      const awaiters = new Awaiters();
+      for (const resource of this.#open) {
+        resource.onCloseAwaited?.(awaiters);
+      }
+      await within(this.#closing, now() + AWAITERS_POLL_MS).catch(ignore);
+    }
+    await this.#closing;
   }
 
   async #closeAll(resources: Resource[]): Promise<void> {
     this.#state = "draining";
+    this.#hasEndedSilently = resources.some((each) => each.endsSilently);
     for (const resource of resources.filter((each) => !each.outlastsTasks)) {
       resource.stop(closedError());
     }
@@ -87,12 +111,13 @@ export class Resources {
       resource.stop(closedError());
     }
     const deadline = now() + this.#settings.timeout;
+    const overdue = resources.flatMap((resource) => resource.waitForOverdueTask?.(deadline) ?? []);
     // Releases run concurrently, so that one that lacks its quorum does not hold up the others.
     const finishRemaining = async (): Promise<void> => {
       while (resources.length > 0) {
         await resources.pop()?.finish?.(deadline);
       }
     };
-    await Promise.all(Array.from({ length: MAX_CONCURRENT_RELEASES }, finishRemaining));
+    await Promise.all([...overdue, ...Array.from({ length: MAX_CONCURRENT_RELEASES }, finishRemaining)]);
   }
 }

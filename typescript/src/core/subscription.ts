@@ -17,6 +17,7 @@ import { now, sleep } from "./time.js";
 
 /** Reads only while its consumer waits, so a slow consumer slows the connection down, and nothing piles up. */
 export class Subscription implements Watch, Resource {
+  readonly endsSilently = true;
   readonly #calls: Calls;
   readonly #filter: Filter;
   readonly #failures: FailureLog;

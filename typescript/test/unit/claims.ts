@@ -56,13 +56,14 @@ test("closing the client lets the task of withLock finish its step, and then rel
   await using node = await FakeNode.start((exchange) => exchange.succeed({ results: [{}, {}] }));
   const client = node.client();
   const lease = await client.lease("lease", { ttl: HOUR });
-  await client.withLock("k", { ttl: HOUR }, async (lock) => {
+  const task = client.withLock("k", { ttl: HOUR }, async (lock) => {
     void client.close();
     await assert.rejects(client.lock("other", { ttl: HOUR }), /is closed/);
     await client.get("k");
     await lock.write([Op.put("report", "done")]);
     assert.deepEqual([lock.signal.aborted, lock.held, lease.signal.aborted], [true, false, false]);
   });
+  await assert.rejects(task, LockLostError);
   await client.close();
   assert.deepEqual(methods(node), ["PUT", "PUT", "GET", "POST", "DELETE", "DELETE"]);
   assert.deepEqual(node.warnings, []);

@@ -77,6 +77,7 @@ async def lead(task: Callable[[AsyncLock], Awaitable[object]], term: Term) -> No
     try:
         await wait_for_any(both, math.inf)
     finally:
+        term.claim.is_checked = True
         await cancel_all(both)
     if not running.cancelled():
         running.result()

@@ -29,6 +29,7 @@ class AsyncClaim(ClaimHandle):
             timeout: How long to wait; None means no limit.
         """
         check_loop(self._loop)
+        self._claim.is_checked = True
         return await self._claim.wait_ended(time_limit(timeout))
 
     async def release(self) -> None:

@@ -23,6 +23,7 @@ class BlockingClaim(ClaimHandle):
         Args:
             timeout: How long to wait; None means no limit.
         """
+        self._claim.is_checked = True
         return run(self._claim.wait_ended(time_limit(timeout)))
 
     def release(self) -> None:

@@ -26,6 +26,8 @@ from .scope import Scope, closed_error
 
 RENEWAL_SHARE = 0.6  # a renewal starts when this share of the time to live is left of the validity
 UNDO_IN_OUTAGE_SECONDS = 1.0
+UNAWARE_SHARE = 0.25  # of the timeout: how long a leader that never checks its lock may write once it is stopped
+OVERDUE_SHARE = 0.5  # of the timeout: how long a close waits for a task whose calls have begun to fail
 
 
 class State(Enum):
@@ -47,6 +49,7 @@ class Claim:
         self.token = 0
         self.has_keeper = False  # whether the client itself will release it
         self.runner: object = None  # the thread or task that runs under the lock, and will release it
+        self.is_checked = False  # whether the holder can learn of a stop: it has checked the lock, or is cancelled
         self._unregister = unregister  # called once closing the client has nothing left to do for this claim
         self._calls = key.store.calls
         self._runtime = self._calls.runtime
@@ -63,6 +66,9 @@ class Claim:
         self._deletions = 0  # how many releases have begun to delete the key
         self._renewer: Background | None = None
         self._ended = self._runtime.latch()  # set when the renewals stop, or when an acquisition is undone
+        self._is_overdue = False  # whether the task has outlasted its deadline
+        self._release_begun = self._runtime.latch()
+        self._released = self._runtime.latch()
 
     @property
     def is_renewed(self) -> bool:
@@ -79,7 +85,7 @@ class Claim:
     def has_ended(self) -> bool:
         """Checks the clock itself, because the renewer may not have had a chance to run."""
         if self.is_renewed and (now := self._runtime.now()) >= self._ends_at():
-            is_overdue = self.runner is not None and now >= self._task_deadline
+            self._is_overdue = is_overdue = self.runner is not None and now >= self._task_deadline
             self._lose(
                 "its task has not stopped within the client's timeout" if is_overdue else "it was not renewed in time"
             )
@@ -93,6 +99,12 @@ class Claim:
         """After `stop`, waits until no task but the caller runs under the lock."""
         if self.runner not in (None, caller):
             await self._wait_until(self.has_ended, math.inf)
+
+    async def wait_for_overdue_task(self, deadline: float, caller: object) -> None:
+        """Waits a little longer for a task and its release, because a loop may end only at its first refused call."""
+        limit = self._task_deadline + OVERDUE_SHARE * self._calls.timeout
+        if self._is_overdue and self.runner != caller and await self._release_begun.wait(limit):
+            await self._released.wait(deadline)
 
     async def acquire(self) -> None:
         try:
@@ -115,7 +127,7 @@ class Claim:
 
     async def write(self, operations: Sequence[Op]) -> BatchResult:
         """Applies a batch with a condition on the key."""
-        if self._is_valid():
+        if self._is_valid() and not self._refuses_writes():
             if result := await self.key.write(operations):
                 return result
             self._on_replaced()
@@ -125,6 +137,7 @@ class Claim:
         if not self._runtime.is_inherited():
             self.runner = None
             self.resign()
+            self._release_begun.set()
             await self._runtime.clean_up(self._finish_in_turn, cancelled=cancelled)
 
     def begin_task(self) -> None:
@@ -153,6 +166,7 @@ class Claim:
             await self._delete_or_warn(self._delete(deadline))
             self._move(State.RELEASED, State.RELEASING)
             self._unregister(self)
+            self._released.set()
 
     async def wait_undone(self, deadline: float, caller: object) -> None:
         """Waits for an abandoned acquisition to be undone, unless the caller has interrupted that very thread."""
@@ -169,6 +183,11 @@ class Claim:
     def _is_valid(self) -> bool:
         valid = self._runtime.now() < self._valid_until
         return not self.has_ended() and (valid or not self.key.grace)
+
+    def _refuses_writes(self) -> bool:
+        """The task of an election runs until it is told to stop. If it never checks, only a refusal tells it."""
+        time_left = self._task_deadline - self._runtime.now()
+        return self.has_keeper and not self.is_checked and time_left <= (1 - UNAWARE_SHARE) * self._calls.timeout
 
     def _should_stop(self) -> bool:
         return self.has_ended() or self._task_deadline < math.inf

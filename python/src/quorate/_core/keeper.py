@@ -114,6 +114,10 @@ class Keeper(ABC):
         if (claim := self._claim) and not self.is_run_by(caller):
             await claim.wait_for_task(caller)
 
+    async def wait_for_overdue_task(self, deadline: float, caller: object) -> None:
+        if (claim := self._claim) and not self.is_run_by(caller):
+            await claim.wait_for_overdue_task(deadline, caller)
+
     async def finish(self, deadline: float, caller: object) -> None:
         """Waits for the release. If the term has not ended by the deadline, its key is left to expire."""
         if not self._background or self.is_run_by(caller):

@@ -188,6 +188,8 @@ class Session:
             await self._release_all(list(claims), deadline)
             for claim in claims:
                 await claim.wait_undone(deadline, caller)
+            for holder in claims | keepers:
+                await holder.wait_for_overdue_task(deadline, task)
             for keeper in keepers:
                 await keeper.finish(deadline, task)
         finally:

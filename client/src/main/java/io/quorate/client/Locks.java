@@ -220,6 +220,7 @@ final class Locks {
     }
     tasks.forEach(TaskThread::awaitEnd);
     releaseAll();
+    tasks.forEach(TaskThread::awaitOverdueEnd);
   }
 
   /** A quorum that is out of reach costs one timeout, not one for each key. */

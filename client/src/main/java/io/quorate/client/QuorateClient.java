@@ -497,8 +497,8 @@ public final class QuorateClient implements AutoCloseable {
    * crash of this service, the call waits for that lease to expire.
    *
    * @param values by key
-   * @throws ConditionFailedException if that lease is being renewed, or outlasts the time to live, the grace
-   *     period and the timeout
+   * @throws ConditionFailedException if that lease is being renewed, or outlasts the time to live,
+   *     the grace period and the timeout
    */
   public Registration register(
       String name, Duration ttl, Duration grace, Map<String, String> values, Quorum quorum) {
@@ -633,7 +633,7 @@ public final class QuorateClient implements AutoCloseable {
    * <p>First, the tasks of {@link #withLock} and {@link #campaign} are interrupted. They keep their
    * locks until they end or the timeout has passed, and can use the client once they have cleared
    * the interrupt. Within such a task, this method interrupts it too, and returns at once. The rest
-   * follows when the task ends.
+   * follows when the task ends, or calls {@link System#exit}.
    *
    * <p>Calls that are running make no further attempt. Requests in flight and running callbacks get
    * two seconds. Then the requests fail, and the callbacks are interrupted. A thread of the client
@@ -642,12 +642,21 @@ public final class QuorateClient implements AutoCloseable {
   @Override
   public void close() {
     if (locks.stopIfInTask()) {
-      caller.threads().start("close", this::close);
+      ExitHook hook = ExitHook.add(locks::close);
+      caller.threads().start("close", () -> closeAndRemove(hook));
       return;
     }
     locks.close();
     watches.close();
     dispatcher.close();
     shutdown.runOrStart();
+  }
+
+  private void closeAndRemove(ExitHook hook) {
+    try {
+      close();
+    } finally {
+      hook.remove();
+    }
   }
 }

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * lock until it has ended, or the timeout has passed. Thread-safe.
  */
 final class TaskThread {
+  private static final long EXIT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final Thread thread;
   private final ClientThreads threads;
   private final Duration timeout;
@@ -105,26 +107,48 @@ final class TaskThread {
 
   /** Waits after {@link #stop}, even on an interrupted thread. */
   void awaitEnd() {
+    awaitEndUntil(graceEndNanos);
+    abandonLock();
+  }
+
+  /** Waits for half a timeout more, because a loop may end only once its lock is abandoned. */
+  void awaitOverdueEnd() {
+    awaitEndUntil(graceEndNanos + timeout.toNanos() / 2);
+  }
+
+  private void awaitEndUntil(long deadlineNanos) {
     boolean interrupted = false;
-    while (ended.getCount() > 0 && graceEndNanos - System.nanoTime() > 0) {
+    while (ended.getCount() > 0 && deadlineNanos - System.nanoTime() > 0) {
       try {
-        ended.await(graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        long waitNanos = Math.min(deadlineNanos - System.nanoTime(), EXIT_POLL_NANOS);
+        if (!ended.await(waitNanos, TimeUnit.NANOSECONDS) && ExitHook.isExiting(thread)) {
+          releaseAfterExit();
+        }
       } catch (InterruptedException kept) {
         interrupted = true;
       }
     }
-    abandonLock();
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
+  /** A task that has called {@link System#exit} never goes on, and so cannot release its lock. */
+  private void releaseAfterExit() {
+    FencedLock last = currentLock();
+    if (last != null) {
+      last.close();
+    }
+    ended.countDown();
+  }
+
+  private synchronized @Nullable FencedLock currentLock() {
+    return term;
+  }
+
   /** A task that has swallowed its interrupt would otherwise hold its lock forever. */
   private void abandonLock() {
-    FencedLock last;
-    synchronized (this) {
-      last = term;
-    }
+    FencedLock last = currentLock();
     if (last != null) {
       last.releaser().abandon("its task has not ended within the timeout");
     }

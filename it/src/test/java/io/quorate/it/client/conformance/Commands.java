@@ -67,6 +67,7 @@ final class Commands {
       case "campaign" -> keep(command, new DriverTask(client(command), command).campaign());
       case "with_lock" -> keep(command, new DriverTask(client(command), command).withLock());
       case "finish" -> ((DriverTask) target(command)).finish();
+      case "outcome" -> ((DriverTask) target(command)).outcome();
       case "register" -> keep(command, register(command));
       case "warnings" -> warnings.containing(text(command, "containing"));
       default -> throw new IllegalArgumentException("unknown command: " + command);
@@ -158,7 +159,8 @@ final class Commands {
     return Messages.object().put("sum", sum.toString());
   }
 
-  private JsonNode copy(QuorateClient client, String source, String key, String suffix) throws Throwable {
+  private JsonNode copy(QuorateClient client, String source, String key, String suffix)
+      throws Throwable {
     Function<Transaction, JsonNode> copy =
         transaction -> {
           transaction.put(key, transaction.get(source).orElseThrow().text() + suffix);
