@@ -9,15 +9,14 @@ import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.ManualPage;
+import io.quorate.it.support.util.ManualPage.Block;
 import io.quorate.it.support.util.Python;
 import io.quorate.it.support.util.TypeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,70 +30,44 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RecipesIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  private record Block(String code, String output) {}
-
   /** The page's blocks in one language, for a new cluster. */
-  private List<Block> blocks(String language) throws IOException {
-    return blocks("recipes.md", language);
-  }
-
-  private List<Block> blocks(String file, String language) throws IOException {
+  private ManualPage page(String file, String language) {
     assumeTrue(!Access.isSecured(), "the recipes present no credentials");
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
-    String page =
-        Files.readString(Path.of("../docs/build", file))
-            .replace("\r\n", "\n")
-            .replaceAll("http://127.0.0.1:808[01]", cluster.leader().url());
-    return Pattern.compile("(?s)```" + language + "\n(.*?)```\n(?:```text\n(.*?)```)?")
-        .matcher(page)
-        .results()
-        .map(match -> new Block(match.group(1), Objects.requireNonNullElse(match.group(2), "")))
-        .toList();
+    return ManualPage.read(Path.of("../docs/build", file), language, cluster.leader().url());
   }
 
-  private static void assertOutput(List<Block> blocks, String... command) {
-    assertOutput(blocks, new ProcessBuilder(command));
+  private static void assertOutput(String expected, String... command) {
+    assertOutput(expected, new ProcessBuilder(command));
   }
 
-  private static void assertOutput(List<Block> blocks, ProcessBuilder command) {
-    assertThat(Command.output(command))
-        .isNotEmpty()
-        .isEqualToNormalizingNewlines(
-            blocks.stream().map(Block::output).collect(Collectors.joining()));
+  private static void assertOutput(String expected, ProcessBuilder command) {
+    assertThat(Command.output(command)).isNotEmpty().isEqualToNormalizingNewlines(expected);
   }
 
   @Test
-  void curlRecipesPrintWhatThePageShows() throws IOException {
+  void curlRecipesPrintWhatThePageShows() {
     assumeTrue(
         Command.succeeds(new ProcessBuilder("sh", "-c", "command -v curl && command -v jq")),
         "curl or jq is not installed");
-    List<Block> blocks = blocks("sh");
-    assertOutput(
-        blocks,
-        "bash",
-        "-euo",
-        "pipefail",
-        "-c",
-        blocks.stream().map(Block::code).collect(Collectors.joining()));
+    ManualPage page = page("recipes.md", "sh");
+    assertOutput(page.output(), "bash", "-euo", "pipefail", "-c", page.code());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"recipes.md", "python-client.md"})
-  void pythonBlocksPrintWhatThePageShows(String file) throws IOException {
-    List<Block> blocks = blocks(file, "python");
-    String program = blocks.stream().map(Block::code).collect(Collectors.joining());
-    assertOutput(blocks, Python.command("-c", program));
+  void pythonBlocksPrintWhatThePageShows(String file) {
+    ManualPage page = page(file, "python");
+    assertOutput(page.output(), Python.command("-c", page.code()));
   }
 
   @Test
   void typeScriptBlocksCompileAndPrintWhatThePageShows() throws IOException {
     TypeScript.assumeBuilt();
-    List<Block> blocks = blocks("typescript-client.md", "ts");
+    ManualPage page = page("typescript-client.md", "ts");
     // Within the package, a program can import it by its name.
     Path folder = Files.createDirectories(TypeScript.PROJECT.resolve("build/manual"));
-    Files.writeString(
-        folder.resolve("program.ts"),
-        blocks.stream().map(Block::code).collect(Collectors.joining()));
+    Files.writeString(folder.resolve("program.ts"), page.code());
     Files.writeString(
         folder.resolve("tsconfig.json"),
         """
@@ -105,21 +78,19 @@ final class RecipesIT {
             Command.run(
                 TypeScript.command("node_modules/.bin/tsc", "--project", folder.toString())))
         .isEqualTo(new Command(0, ""));
-    assertOutput(blocks, TypeScript.command("node", folder.resolve("program.js").toString()));
+    assertOutput(
+        page.output(), TypeScript.command("node", folder.resolve("program.js").toString()));
   }
 
   @Test
   @Tag("soak")
   void javaProgramsPrintWhatThePageShows() throws IOException {
-    List<Block> programs =
-        blocks("java-client.md", "java").stream()
-            .filter(block -> block.code().contains(" void main("))
-            .toList();
+    List<Block> programs = page("java-client.md", "java").javaPrograms();
     assertThat(programs).isNotEmpty();
     for (Block program : programs) {
       Path source = Files.writeString(nodes.directory().resolve("Program.java"), program.code());
       assertOutput(
-          List.of(program),
+          program.output(),
           Jars.java(),
           "-cp",
           System.getProperty("java.class.path"),
@@ -129,18 +100,14 @@ final class RecipesIT {
 
   @Test
   void javaRecipesPrintWhatThePageShows() throws IOException {
-    List<Block> blocks = blocks("java");
-    // The first empty line ends the imports.
-    String program =
-        blocks.stream()
-                .map(Block::code)
-                .collect(Collectors.joining())
-                .replaceFirst(
-                    "\n\n",
-                    "\nclass Recipes { public static void main(String[] args) throws Exception {\n")
-            + "}}";
-    Path source = Files.writeString(nodes.directory().resolve("Recipes.java"), program);
+    ManualPage page = page("recipes.md", "java");
+    Path source =
+        Files.writeString(nodes.directory().resolve("Recipes.java"), page.codeAsJavaClass());
     assertOutput(
-        blocks, Jars.java(), "-cp", System.getProperty("java.class.path"), source.toString());
+        page.output(),
+        Jars.java(),
+        "-cp",
+        System.getProperty("java.class.path"),
+        source.toString());
   }
 }

@@ -53,25 +53,27 @@ public final class ReleasedJars implements BeforeAllCallback {
       return;
     }
     Path sources = Files.createDirectories(BUILDS.resolve(commit));
-    ProcessBuilder export =
-        new ProcessBuilder("git", "archive", "-o", sources + "/sources.tar", commit);
-    boolean exported = Command.succeeds(export.directory(new File("..")));
-    String remedy =
-        "found no commit " + commit + ": run git fetch --unshallow, or set -Dquorate.releases";
-    assumeTrue(exported || EngineCondition.isRequired(), remedy);
-    assertThat(exported).as(remedy).isTrue();
+    export(commit, sources);
 
     System.out.println("building the release " + commit);
-    String script =
-        "tar -xf sources.tar && sh mvnw -B -q -Dmaven.test.skip=true -pl "
-            + module
-            + " -am package";
+    String script = "sh mvnw -B -q -Dmaven.test.skip=true -pl " + module + " -am package";
     ProcessBuilder maven = new ProcessBuilder("sh", "-c", script).directory(sources.toFile());
     // The running build exports its own directory.
     maven.environment().remove("MAVEN_PROJECTBASEDIR");
     Command build = Command.run(maven.redirectErrorStream(true));
     assertThat(build.status()).as("%s", build.printed()).isZero();
     Files.move(builtJar(sources, module), sources.resolve(module + ".jar"));
+  }
+
+  /** Writes the files of a commit into an existing folder. */
+  static void export(String commit, Path folder) {
+    ProcessBuilder archive =
+        new ProcessBuilder("git", "archive", "-o", folder + "/sources.tar", commit);
+    boolean exported = Command.succeeds(archive.directory(new File("..")));
+    String remedy = "found no commit " + commit + ": run git fetch --unshallow";
+    assumeTrue(exported || EngineCondition.isRequired(), remedy);
+    assertThat(exported).as(remedy).isTrue();
+    Command.output(new ProcessBuilder("tar", "-xf", "sources.tar").directory(folder.toFile()));
   }
 
   /** The server also has a jar with a version in its name, but that one is not runnable. */
