@@ -11,7 +11,7 @@ from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, before, is_read, is_write
+from ..rules import ALWAYS, Exchange, Rule, before, is_read, is_write
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import TTL_MS
 from .recoveries import is_write_of
@@ -141,6 +141,38 @@ def transactions_share_a_key_that_they_only_read(s: Stage) -> None:
 
     s.wait_for(lambda: min(map(count_commits, rows)) > 3, "each transaction is repeated")
     conflicts.end()
+    for call in calls:
+        call.succeeds()
+    expect_equal([s.store.get(row) for row in rows], ["1"] * len(rows))
+
+
+@scenario
+def transactions_create_a_key_that_they_then_only_read(s: Stage) -> None:
+    """Once a transaction has had its turn without writing the key, those behind it are repeated together."""
+    client, rows = s.connected_client(), [f"row-{number}" for number in range(4)]
+    refusal = responses.not_applied(responses.NO_LEADER)
+
+    def is_creation(request: Request) -> bool:
+        return is_write(request) and b"if_none_match" in request.body
+
+    def count_rows(rule: Rule) -> int:
+        return sum(any(row.encode() in commit.body for commit in rule.requests) for row in rows)
+
+    creations = s.a.on(is_creation, refusal, ALWAYS)
+    conflicts = s.a.on(is_creation, Exchange.apply, ALWAYS)
+    first_turn = s.a.on(is_write, refusal, ALWAYS)
+    s.a.on(is_write, Exchange.apply)
+    others = s.a.on(is_write, refusal, ALWAYS)
+    calls = [client.copy("rate", row) for row in rows]
+    s.wait_for(lambda: count_rows(creations) == len(rows), "each transaction finds the key absent")
+    s.store.put("rate", "1")
+    creations.end()
+    s.wait_for(lambda: count_rows(conflicts) == len(rows), "each transaction has a conflict")
+    earlier = len(first_turn.requests)
+    s.wait_for(lambda: len(first_turn.requests) > earlier + 10, "one transaction is repeated")
+    first_turn.end()
+    s.wait_for(lambda: count_rows(others) == len(rows) - 1, "the other transactions are repeated together")
+    others.end()
     for call in calls:
         call.succeeds()
     expect_equal([s.store.get(row) for row in rows], ["1"] * len(rows))

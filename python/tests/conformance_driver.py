@@ -202,7 +202,12 @@ class Commands:
         client.transact(lambda transaction: transaction.put(key, transaction.get(key).text + value))
 
     def copy(self, client: quorate.Client, source: str, key: str) -> None:
-        client.transact(lambda transaction: transaction.put(key, transaction.get(source).text))
+        def copy(transaction: quorate.Transaction) -> None:
+            if not transaction.get(source):
+                transaction.put(source, "default")
+            transaction.put(key, transaction.get(source).text)
+
+        client.transact(copy)
 
     def take(self, client: quorate.Client, key: str) -> Message:
         result = client.batch([quorate.Op.get(key), quorate.Op.delete(key)])

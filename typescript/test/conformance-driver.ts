@@ -107,7 +107,12 @@ function clientTarget(client: Client): Target {
     append: ({ key, value }) =>
       client.transact(async (transaction) => transaction.put(key, `${(await transaction.get(key))?.text}${value}`)),
     copy: ({ source, key }) =>
-      client.transact(async (transaction) => transaction.put(key, `${(await transaction.get(source))?.text}`)),
+      client.transact(async (transaction) => {
+        if (!(await transaction.get(source))) {
+          transaction.put(source, "default");
+        }
+        transaction.put(key, `${(await transaction.get(source))?.text}`);
+      }),
     async update({ key, value }) {
       await client.update(key, (entry) => `${entry?.text ?? ""}${value}`);
     },

@@ -75,8 +75,10 @@ export class Transactions {
 
   async #attempt<T>(body: Body<T>, w: Quorum | undefined, scope: Scope, turn: Turn): Promise<T> {
     try {
-      const result = await new Attempt(this.#store, w, scope).run(body);
+      const writes = new Map<string, Item>();
+      const result = await new Attempt(this.#store, w, scope, writes).run(body);
       turn.onServed();
+      turn.onCommitted(writes);
       return result;
     } catch (error) {
       const isOutage = error instanceof UnavailableError || error instanceof UnknownOutcomeError;
@@ -94,13 +96,15 @@ class Attempt implements Transaction {
   readonly #w: Quorum | undefined;
   readonly #scope: Scope;
   readonly #reads = new Map<string, Entry | undefined>();
-  readonly #writes = new Map<string, Item>();
+  readonly #writes: Map<string, Item>;
   #hasEnded = false;
 
-  constructor(store: Store, w: Quorum | undefined, scope: Scope) {
+  /** @param writes Is empty, and gets the writes by their keys. */
+  constructor(store: Store, w: Quorum | undefined, scope: Scope, writes: Map<string, Item>) {
     this.#store = store;
     this.#w = w;
     this.#scope = scope;
+    this.#writes = writes;
   }
 
   async get(key: string): Promise<Entry | undefined> {

@@ -91,6 +91,18 @@ export class Turn {
     }
   }
 
+  /**
+   * A transaction that has had its turn without writing the key has found it changed for good, as with a key that is
+   * created only once. Those behind it will probably find the same, so they all go ahead.
+   */
+  onCommitted(writes: ReadonlyMap<string, unknown>): void {
+    if (this.#place && !writes.has(this.#place.key)) {
+      for (const member of this.#place.queue.members.keys()) {
+        member.leave(); // wakes the next one
+      }
+    }
+  }
+
   leave(): void {
     if (!this.#place) {
       return;

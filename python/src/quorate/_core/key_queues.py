@@ -74,6 +74,11 @@ class Place:
     def on_served(self) -> None:
         self._queue.advanced = self._runtime.now()
 
+    def dismiss_all(self) -> None:
+        """Lets all in the queue go ahead without a turn."""
+        while first := self._first():
+            first._remove()  # wakes the next one
+
     def leave(self) -> None:
         if not self.has_left:
             self._remove()

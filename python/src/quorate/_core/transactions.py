@@ -67,6 +67,9 @@ class Attempt:
         await (self._commit(self._writes) if self._writes else self._validate_reads())
         return result
 
+    def has_written(self, key: str) -> bool:
+        return key in self._writes
+
     def _check_open(self) -> None:
         if self._ended:
             raise RuntimeError("the transaction has ended: use it only within its function")
@@ -154,15 +157,19 @@ class _Transaction:
             self._place.leave()
 
     async def _attempt(self, function: Callable[[Attempt], Awaitable[T]]) -> T:
-        is_served = True
+        attempt, is_served = Attempt(self._store, self._w), True
         try:
-            return await Attempt(self._store, self._w).run(function)
+            result = await attempt.run(function)
         except (_ConflictError, UnavailableError, UnknownOutcomeError, self._runtime.cancellation):
             is_served = False
             raise
         finally:
             if is_served and self._place:
                 self._place.on_served()
+        # A key that is created only once needs no further write, and those behind this turn will find the same.
+        if self._place and not self._place.has_left and not attempt.has_written(self._place.key):
+            self._place.dismiss_all()
+        return result
 
     async def _on_conflict(self, key: str) -> None:
         now = self._runtime.now()

@@ -23,6 +23,11 @@ final class Conflicts {
   /** Reads, runs the application's function, and writes. */
   interface Attempt<T extends @Nullable Object> {
     T run() throws ConflictException;
+
+    /** Whether the last run has written the key. */
+    default boolean hasWritten(String key) {
+      return true;
+    }
   }
 
   private final Duration timeout;
@@ -106,9 +111,16 @@ final class Conflicts {
     }
     try {
       await(turn, turns);
-      T result = repeat(attempt);
-      turns.onServed();
-      return result;
+      if (!turn.isDismissed()) {
+        T result = repeat(attempt);
+        turns.onServed();
+        // A key that is created only once needs no further write, and the others will find the
+        // same.
+        if (!attempt.hasWritten(key)) {
+          turns.dismissWaiting();
+        }
+        return result;
+      }
     } catch (RuntimeException failure) {
       if (!(failure instanceof QuorateException) || failure instanceof RejectedException) {
         turns.onServed(); // the function has thrown, or a node has refused its write
@@ -118,6 +130,7 @@ final class Conflicts {
       queued.remove(Thread.currentThread());
       leave(key, turns, turn);
     }
+    return run(attempt);
   }
 
   /** Returns early if the queue stalls for the timeout, as in an outage or behind a deadlock. */
@@ -156,7 +169,7 @@ final class Conflicts {
   private synchronized void leave(String key, Turns turns, Turns.Turn turn) {
     turns.leave(turn);
     if (turns.isIdle()) {
-      queues.remove(key);
+      queues.remove(key, turns);
     }
   }
 }

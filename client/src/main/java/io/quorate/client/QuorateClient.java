@@ -222,7 +222,7 @@ public final class QuorateClient implements AutoCloseable {
    * @throws UnknownOutcomeException if the commit may have been applied
    */
   public <T extends @Nullable Object> T transact(Function<Transaction, T> function, Quorum quorum) {
-    return conflicts.run(() -> new Transaction(this).attempt(function, quorum));
+    return conflicts.run(Transaction.attempts(this, function, quorum));
   }
 
   /** As {@link #deletePrefix(String, Quorum)}, with the cluster's write quorum. */

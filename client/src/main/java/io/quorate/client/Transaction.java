@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class Transaction {
   private int readRequests;
   private boolean ended;
 
-  Transaction(QuorateClient client) {
+  private Transaction(QuorateClient client) {
     this.client = client;
   }
 
@@ -100,7 +101,27 @@ public final class Transaction {
     }
   }
 
-  <T extends @Nullable Object> T attempt(Function<Transaction, T> function, Quorum quorum)
+  /** Each run gives the function a new transaction. */
+  static <T extends @Nullable Object> Conflicts.Attempt<T> attempts(
+      QuorateClient client, Function<Transaction, T> function, Quorum quorum) {
+    return new Conflicts.Attempt<T>() {
+      private Set<String> written = Set.of();
+
+      @Override
+      public T run() throws ConflictException {
+        Transaction transaction = new Transaction(client);
+        written = transaction.writes.keySet();
+        return transaction.attempt(function, quorum);
+      }
+
+      @Override
+      public boolean hasWritten(String key) {
+        return written.contains(key);
+      }
+    };
+  }
+
+  private <T extends @Nullable Object> T attempt(Function<Transaction, T> function, Quorum quorum)
       throws ConflictException {
     T result;
     try {

@@ -2,6 +2,7 @@ package io.quorate.client.lock;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,12 @@ public final class Turns {
   /** The place of one writer. */
   public static final class Turn {
     public final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private volatile boolean dismissed;
+
+    /** Whether the wait has ended without a turn. */
+    public boolean isDismissed() {
+      return dismissed;
+    }
   }
 
   /** Guarded by this, like all fields. Invariant: empty if {@link #current} is null. */
@@ -61,6 +68,19 @@ public final class Turns {
     }
     if (next != null) {
       next.begun.complete(null);
+    }
+  }
+
+  /** Ends the waits of all that have no turn yet. */
+  public void dismissWaiting() {
+    List<Turn> dismissed;
+    synchronized (this) {
+      dismissed = List.copyOf(waiting);
+      waiting.clear();
+    }
+    for (Turn turn : dismissed) {
+      turn.dismissed = true;
+      turn.begun.complete(null);
     }
   }
 

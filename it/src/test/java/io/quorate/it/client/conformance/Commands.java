@@ -163,6 +163,9 @@ final class Commands {
       throws Throwable {
     Function<Transaction, JsonNode> copy =
         transaction -> {
+          if (transaction.get(source).isEmpty()) {
+            transaction.put(source, "default");
+          }
           transaction.put(key, transaction.get(source).orElseThrow().text() + suffix);
           return Messages.object();
         };
