@@ -174,7 +174,7 @@ class Attempt implements Transaction {
       if (!(error instanceof ConditionFailedError)) {
         throw error;
       }
-      if (!error.problem.no_such_lease) {
+      if (error.code !== "no_such_lease") {
         const key = batch[error.index]?.key ?? "";
         throw new ConflictError(key, writes.has(key), error);
       }

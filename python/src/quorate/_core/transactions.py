@@ -86,7 +86,7 @@ class Attempt:
             elif batch:
                 await self._store.batch(batch, self._w)
         except ConditionFailedError as error:
-            if not error.problem.get("no_such_lease"):
+            if error.code != "no_such_lease":
                 key = batch[error.index]._fields["key"]
                 raise _ConflictError(key, key in writes) from None
             await self._commit({})  # the function may have chosen the lease from a stale read
