@@ -1,6 +1,7 @@
 package io.quorate.it.upgrade;
 
 import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.ManualPage;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.function.Function;
 /** The examples of a release, and the programs in its manual. Each needs an empty cluster. */
 final class ReleasedExamples {
   private static final String JAVA_PROJECT = "docs/examples/java-client/src";
+  private static final Path TEST_KIT =
+      Path.of("../testkit/target/testkit-" + Jars.VERSION + ".jar");
 
   private final Workspace workspace;
 
@@ -74,8 +77,9 @@ final class ReleasedExamples {
   private Results runTestKitExample() {
     String folder = JAVA_PROJECT + "/test/java";
     String classPath =
-        workspace.javac(
-            "example", workspace.files(folder, ".java"), workspace.root().resolve(folder));
+        workspace
+            .withLibrary(TEST_KIT)
+            .javac("example", workspace.files(folder, ".java"), workspace.root().resolve(folder));
     return Results.ofLines(run(workspace.java(classPath, JUnitMain.class.getName(), "VisitsTest")));
   }
 

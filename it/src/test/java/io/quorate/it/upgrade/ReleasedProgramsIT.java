@@ -18,13 +18,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and with their own. The files come from Git's history.
  */
 @Timeout(1800)
+@Isolated("takes all the CPU time that it can get")
 final class ReleasedProgramsIT {
   private static final int RECENT_RELEASES = 2;
 
@@ -90,7 +92,7 @@ final class ReleasedProgramsIT {
     Suite suite = new ReleasedTests(changed).pythonTests("test_transactions.py");
     String url = nodes.processes(ClusterPlan.of(0)).leader().url();
 
-    assertThat(check(Release.V1_4, suite.name(), () -> suite.run().apply(url)))
+    assertThat(start(Release.V1_4, suite, url).join().get())
         .hasSize(2)
         .allMatch(difference -> difference.contains("keeps_the_ttl"));
   }
@@ -100,88 +102,82 @@ final class ReleasedProgramsIT {
     assertThatThrownBy(() -> new AcceptedDifferences("V1_5 | Java tests | a test\n"))
         .hasMessageContaining("the wrong result");
     Set<String> tests = accepted.tests(Release.V1_5, "TypeScript tests");
-    assertThat(check(Release.V1_5, "TypeScript tests", () -> new Results(tests, Map.of())))
+    Results allPass = new Results(tests, Map.of());
+    var differences = new Differences(Release.V1_5, "TypeScript tests", accepted);
+    assertThat(differences.find(allPass, failed -> allPass))
         .isNotEmpty()
         .allMatch(difference -> difference.contains("no longer fails"));
   }
 
-  /** The tests and scenarios run at once, because most of their time is spent waiting. */
+  @Test
+  void failedTestMustPassInItsSecondRun() {
+    var differences = new Differences(Release.V1_5, "a suite", accepted);
+    Results oneFails = new Results(Set.of("a"), Map.of("b", "why"));
+    Results crashes = new Results(Set.of(), Map.of(Results.WHOLE_SUITE, "exit status 2"));
+
+    assertThat(differences.find(oneFails, failed -> new Results(failed, Map.of()))).isEmpty();
+    assertThat(differences.find(oneFails, failed -> crashes)).hasSize(1);
+    assertThat(differences.find(crashes, failed -> oneFails)).hasSize(1);
+  }
+
+  /**
+   * The tests and scenarios run at once, because most of their time is spent waiting. The second
+   * runs come afterwards, so that this load cannot make them fail.
+   */
   private void checkWithTodaysClients(Release release, List<Suite> furtherScenarios)
       throws IOException {
     Workspace today = Workspace.withTodaysClients(release, folder("today"));
     ReleasedTests tests = new ReleasedTests(today);
     String single = cluster(0, "scenarios").leader().url();
     String follower = cluster(1, "tests").follower(1).url();
-    List<CompletableFuture<List<String>>> running = new ArrayList<>();
+    List<CompletableFuture<Supplier<List<String>>>> running = new ArrayList<>();
     tests.scenarios().forEach(suite -> running.add(start(release, suite, single)));
     furtherScenarios.forEach(suite -> running.add(start(release, suite, single)));
     tests.clientTests().forEach(suite -> running.add(start(release, suite, follower)));
 
-    List<String> differences = checkEach(release, new ReleasedExamples(today).all());
-    running.forEach(suite -> differences.addAll(suite.join()));
+    List<String> differences;
+    try {
+      differences = checkEach(release, new ReleasedExamples(today).all());
+    } finally {
+      CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new)).join();
+    }
+    running.forEach(suite -> differences.addAll(suite.join().get()));
 
     assertThat(differences).withFailMessage(() -> String.join("\n", differences)).isEmpty();
   }
 
-  private CompletableFuture<List<String>> start(Release release, Suite suite, String url) {
+  /** Starts the first run. Its result makes a second if necessary, and gives the differences. */
+  private CompletableFuture<Supplier<List<String>>> start(
+      Release release, Suite suite, String url) {
+    var differences = new Differences(release, suite.name(), accepted);
     return CompletableFuture.supplyAsync(
-        () -> check(release, suite.name(), () -> suite.run().apply(url)),
-        task -> new Thread(task).start());
+            () -> suite.run().apply(url), task -> new Thread(task).start())
+        .thenApply(
+            first -> () -> differences.find(first, failed -> suite.rerun().apply(url, failed)));
   }
 
   private List<String> checkEach(Release release, List<Suite> suites) {
     List<String> differences = new ArrayList<>();
     for (Suite suite : suites) {
-      differences.addAll(check(release, suite.name(), () -> runOnNewCluster(suite)));
+      Supplier<Results> run = () -> onNewCluster(suite.name(), suite.run());
+      differences.addAll(
+          new Differences(release, suite.name(), accepted).find(run.get(), failed -> run.get()));
     }
     return differences;
   }
 
-  private Results runOnNewCluster(Suite suite) {
-    Cluster cluster = cluster(2, suite.name().replace(' ', '-'));
+  private Results onNewCluster(String name, Function<String, Results> run) {
+    Cluster cluster = cluster(2, name.replace(' ', '-'));
     try {
-      return suite.run().apply(cluster.leader().url());
+      return run.apply(cluster.leader().url());
     } finally {
       cluster.nodes().forEach(NodeHandle::destroy);
     }
   }
 
-  /**
-   * Returns the differences that are not accepted. A released test that is flaky cannot be
-   * repaired, so a test counts as failed only if it does not pass in a second run either.
-   */
-  private List<String> check(Release release, String suite, Supplier<Results> run) {
-    Set<String> expected = accepted.tests(release, suite);
-    Results first = run.get();
-    Map<String, String> failed = new TreeMap<>(first.failed());
-    failed.keySet().removeAll(expected);
-    System.out.println(
-        release
-            + " | "
-            + suite
-            + ": "
-            + first.passed().size()
-            + " passed, failed: "
-            + first.failed().keySet());
-    if (!failed.isEmpty()) {
-      Results second = run.get();
-      if (!second.failed().containsKey(Results.WHOLE_SUITE)) {
-        failed.keySet().retainAll(second.failed().keySet());
-      }
-    }
-    expected.stream()
-        .filter(test -> !first.failed().containsKey(test))
-        .forEach(
-            test ->
-                failed.put(test, "no longer fails: remove it from " + AcceptedDifferences.FILE));
-    return failed.entrySet().stream()
-        .map(test -> release + " | " + suite + " | " + test.getKey() + "\n" + test.getValue())
-        .toList();
-  }
-
   private static List<Suite> labelAsOwn(List<Suite> suites) {
     return suites.stream()
-        .map(suite -> new Suite(suite.name() + " with the released client", suite.run()))
+        .map(suite -> suite.renamed(suite.name() + " with the released client"))
         .toList();
   }
 

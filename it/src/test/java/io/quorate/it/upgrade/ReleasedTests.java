@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,12 +39,12 @@ final class ReleasedTests {
   List<Suite> scenarios() {
     List<Suite> suites = new ArrayList<>();
     if (workspace.has("conformance")) {
-      suites.add(new Suite("Java scenarios", url -> play(url, javaDriver())));
+      suites.add(scenariosWith("Java", this::javaDriver));
       List<String> python =
           List.of("python3", "-B", "python/tests/conformance_driver.py", "blocking");
-      suites.add(new Suite("Python scenarios", url -> play(url, python)));
+      suites.add(scenariosWith("Python", () -> python));
       if (workspace.hasTypeScript()) {
-        suites.add(new Suite("TypeScript scenarios", url -> play(url, typeScriptDriver())));
+        suites.add(scenariosWith("TypeScript", this::typeScriptDriver));
       }
     }
     return suites;
@@ -73,9 +74,20 @@ final class ReleasedTests {
         });
   }
 
-  private Results play(String url, List<String> driver) {
+  /** The first run gives up on a wait sooner, because a scenario that fails runs again. */
+  private Suite scenariosWith(String language, Supplier<List<String>> driver) {
+    return new Suite(
+        language + " scenarios",
+        url -> play(url, List.of("--patience=30"), driver.get()),
+        (url, failed) ->
+            play(url, failed.stream().map(name -> "--only=" + name).toList(), driver.get()));
+  }
+
+  private Results play(String url, List<String> options, List<String> driver) {
     ProcessBuilder runner =
-        workspace.python("-m", "conformance", "run", "--node", url, "--jobs", "8", "--");
+        workspace.python("-m", "conformance", "run", "--node", url, "--jobs", "8");
+    runner.command().addAll(options);
+    runner.command().add("--");
     runner.command().addAll(driver);
     return Results.ofLines(run(runner));
   }

@@ -53,6 +53,8 @@ record Results(Set<String> passed, Map<String, String> failed) {
         results.failed.put(verdict.group(2), shorten(verdict.group(3)));
       }
     }
+    // The cases of a parameterized test share its name.
+    results.passed.removeAll(results.failed.keySet());
     int expectedStatus = results.failed.isEmpty() ? 0 : 1;
     if (results.passed.isEmpty() || run.status() != expectedStatus) {
       results.failed.put(WHOLE_SUITE, describe(run));

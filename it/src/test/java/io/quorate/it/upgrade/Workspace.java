@@ -61,6 +61,10 @@ record Workspace(Path root, String classPath, Path pythonPath) {
         root.resolve("typescript").resolve(folder), TypeScript.PROJECT.resolve(folder));
   }
 
+  Workspace withLibrary(Path jar) {
+    return new Workspace(root, classPath + File.pathSeparator + jar.toAbsolutePath(), pythonPath);
+  }
+
   boolean has(String path) {
     return Files.exists(root.resolve(path));
   }
