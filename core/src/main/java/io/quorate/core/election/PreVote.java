@@ -170,6 +170,10 @@ final class PreVote {
       reason = rejection;
       return Verdict.LOST;
     }
+    if (winnable && isTakeover() && leaderMayBeReconnecting()) {
+      reason = "the leader may be about to reach the missing nodes again";
+      return Verdict.PENDING;
+    }
     String delay = electorate.isNewCluster() && !settings.force() ? foundingDelay(nowNanos) : null;
     if (delay != null) {
       reason = delay;
@@ -200,6 +204,25 @@ final class PreVote {
     }
     votes = reachable;
     return Verdict.LOST;
+  }
+
+  /**
+   * Whether the leader's report may predate the return of a node that has restarted. A takeover
+   * would then replace a healthy leader, and lose writes with {@code w=0}. The leader needs one
+   * pause between heartbeats to find that node, and another to say so.
+   */
+  private boolean leaderMayBeReconnecting() {
+    long waitNanos =
+        2 * limits.heartbeatMaxNanos() + limits.heartbeatNanos() + electorate.maxRoundTripNanos();
+    boolean anyIsNew = false;
+    for (Peer peer : electorate.peers()) {
+      HeartbeatReply reply = peer.preVoteReply;
+      if (reply != null && reply.candidate() && reply.readLeaseLeftNanos() == 0) {
+        return false; // this node has been up for an election timeout, and the leader misses it
+      }
+      anyIsNew |= reply != null && peer.reachableNanos < waitNanos;
+    }
+    return anyIsNew;
   }
 
   /**
