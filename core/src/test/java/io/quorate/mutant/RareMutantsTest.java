@@ -464,7 +464,7 @@ final class RareMutantsTest {
               "overload: a write is shed although no later one has more time",
               "queue.OverloadTest#burstThatOnlyJustFitsItsTimeoutIsConfirmed",
               "Throttle.java",
-              "&& throttled.newestDeadlineNanos(write) - nowNanos >= neededNanos",
+              "&& spareNanos >= 0",
               ""),
           Mutant.of(
               "overload: a follower that is late is lost",

@@ -111,18 +111,20 @@ final class Throttle {
    * its deadline. If those took the links, no client would get a confirmation at all.
    *
    * <p>A load that only just fits its timeouts loses no write. But once a write has been shed, the
-   * next ones need a margin, because the latency varies.
+   * next ones need a margin, because the latency varies. The newest write always has that margin.
    */
   boolean sheds(QueuedWrite write, Leader leader, long nowNanos) {
     long latencyNanos = leader.writes().backPressure().latencyNanos(write.lane);
-    long neededNanos = nowNanos < sheddingUntilNanos ? latencyNanos * 3 / 2 : latencyNanos;
+    long spareNanos = throttled.newestDeadlineNanos(write) - nowNanos - latencyNanos;
+    long marginNanos = nowNanos < sheddingUntilNanos ? Math.min(latencyNanos, spareNanos) / 2 : 0;
+    long neededNanos = latencyNanos + marginNanos;
     long leftNanos = write.request.deadlineNanos() - nowNanos;
     // The latency may date from an earlier load, unless the write has spent its time in this one.
     boolean tooLate = leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos);
     boolean sheds =
         tooLate
             && write.lane != WriteLane.LOCKS
-            && throttled.newestDeadlineNanos(write) - nowNanos >= neededNanos
+            && spareNanos >= 0
             && !leader.writes().isRetry(write.request);
     if (sheds) {
       sheddingUntilNanos = nowNanos + linkTimeoutNanos;

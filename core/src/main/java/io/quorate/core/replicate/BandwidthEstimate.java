@@ -12,6 +12,12 @@ final class BandwidthEstimate {
   /** A link that shapes its traffic passes the first bytes at any speed, so growth has a limit. */
   private static final int MAX_GROWTH = 8;
 
+  /**
+   * After a round has outlasted its period, there is no growth for this many periods. A link that
+   * others keep full can be free for a moment, and a burst would then hold up renewals for long.
+   */
+  private static final int PERIODS_WITHOUT_GROWTH = 4;
+
   private static final long NO_ROUND = 0;
 
   /** The version that ends the current round. */
@@ -22,6 +28,7 @@ final class BandwidthEstimate {
 
   private long capacityBytes;
   private long validUntilNanos;
+  private long fullUntilNanos = Long.MIN_VALUE;
 
   /**
    * @param baseNanos when the follower reached this base, or last lacked nothing
@@ -45,7 +52,11 @@ final class BandwidthEstimate {
     } else if (endVersion != NO_ROUND && base >= endVersion) {
       // The next round begins at the next tick, and so includes the writes that this one admits.
       long transferNanos = Math.max(1, nowNanos - startNanos - roundTripNanos);
-      double growth = Math.min(MAX_GROWTH, (double) (periodNanos - roundTripNanos) / transferNanos);
+      int maxGrowth = nowNanos < fullUntilNanos ? 1 : MAX_GROWTH;
+      double growth = Math.min(maxGrowth, (double) (periodNanos - roundTripNanos) / transferNanos);
+      if (growth < 1) {
+        fullUntilNanos = nowNanos + PERIODS_WITHOUT_GROWTH * periodNanos;
+      }
       capacityBytes = (long) (growth * backlog.bytesBetween(startBase, base));
       validUntilNanos = nowNanos + periodNanos;
       endVersion = NO_ROUND;

@@ -249,6 +249,19 @@ final class CatchUp {
   }
 
   /**
+   * Counts the version that a reply to a heartbeat or an append reports. That reply can overtake
+   * those to other appends, so the writes that were sent count as delivered now.
+   */
+  void acknowledgeReported(FollowerProgress follower, long version) {
+    long before = follower.acknowledged.through();
+    long sent = Math.min(version, follower.next - 1);
+    if (sent > before && follower.state != FollowerState.PROBING && follower.snapshot == null) {
+      follower.meter.onWritesAcknowledged(bytesBetween(before, sent));
+    }
+    acknowledgeThrough(follower, version);
+  }
+
+  /**
    * Counts the follower's acknowledgement of all versions through this one. A lower version than
    * before comes from a stale reply, and is ignored.
    */

@@ -18,7 +18,12 @@ final class DiskLatency {
   private long version = NO_VERSION;
 
   private long sinceNanos;
-  private boolean unqueued;
+
+  /**
+   * The writes after this version count as its queue. A single write is none, whatever its size.
+   */
+  private long queueBase;
+
   private long nanos;
 
   void tick(FollowerProgress follower, Backlog backlog, long nowNanos) {
@@ -30,13 +35,15 @@ final class DiskLatency {
     long base = follower.base();
     if (version != NO_VERSION && base >= version) {
       // A queue must not lengthen the latency, or the longer one would allow a longer queue.
+      // Later writes count too, if the disk has persisted them in the same step.
+      boolean unqueued = backlog.bytesBetween(queueBase, base) <= UNQUEUED_BYTES;
       nanos = unqueued ? nowNanos - sinceNanos : Math.min(nanos, nowNanos - sinceNanos);
       version = NO_VERSION;
     }
     if (version == NO_VERSION && base < backlog.last()) {
       version = backlog.last();
       sinceNanos = nowNanos;
-      unqueued = version == base + 1 || backlog.bytesBetween(base, version) <= UNQUEUED_BYTES;
+      queueBase = version == base + 1 ? version : base;
     }
   }
 

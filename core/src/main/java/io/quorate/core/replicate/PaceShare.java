@@ -15,9 +15,12 @@ final class PaceShare {
     this.allowanceBytes = allowanceBytes;
   }
 
-  /** An unused share does not add up, or a burst could fill a link that has become narrow. */
+  /**
+   * An unused share does not add up, or a burst could fill a link that has become narrow. But the
+   * share of a large batch outlasts a small one, because a write may await several followers.
+   */
   void onDelivered(long bytes) {
-    leftBytes = Math.min(leftBytes, allowanceBytes) + bytes / DIVISOR;
+    leftBytes = Math.max(leftBytes, Math.min(leftBytes, allowanceBytes) + bytes / DIVISOR);
   }
 
   /** The follower lacks nothing, or is lost. */

@@ -363,7 +363,7 @@ public final class Replicator {
       return;
     }
     onEntered();
-    catchUp.acknowledgeThrough(follower, reply.appliedVersion());
+    catchUp.acknowledgeReported(follower, reply.appliedVersion());
     if (follower.state == FollowerState.PROBING) {
       follower.next = follower.acknowledged.through() + 1;
       follower.state = FollowerState.CATCHING_UP;
@@ -474,7 +474,7 @@ public final class Replicator {
         catchUp.acknowledge(follower, acknowledged.first(range), acknowledged.last(range));
       }
     }
-    catchUp.acknowledgeThrough(follower, reply.appliedVersion());
+    catchUp.acknowledgeReported(follower, reply.appliedVersion());
     if (follower.state != FollowerState.PROBING) {
       catchUp.pump(follower);
     }

@@ -40,7 +40,7 @@ public final class BackPressure {
     this.pace = pace;
     for (WriteLane lane : WriteLane.values()) {
       var allowance = new Allowance(pace.allowanceBytes());
-      lanes.put(lane, new Lane(allowance, new LaneLatency(limits.linkTimeoutNanos())));
+      lanes.put(lane, new Lane(allowance, new LaneLatency(2 * limits.linkTimeoutNanos())));
     }
   }
 
@@ -102,18 +102,20 @@ public final class BackPressure {
   }
 
   /**
-   * Whether a request with a larger quorum has to wait for the further followers that it needs.
-   * Otherwise a flood of such writes would leave them ever further behind, until all time out. If
-   * other writes keep those links full, the request gets a share of their pace.
+   * Whether a request has to wait for the followers of its own quorum: the further ones of a larger
+   * quorum, or those of a smaller one while the default quorum is lost. Otherwise a flood of such
+   * writes would leave them ever further behind, until all time out. If other writes keep those
+   * links full, the request gets a share of their pace.
    */
   public boolean holdsForOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
-    if (lane != WriteLane.LARGER_QUORUM) {
+    if (!lane.hasOtherQuorum()) {
       return false;
     }
-    long able =
-        pace.holdingMask(stateOf(lane).allowance().exceededThrough())
-            | pace.withCapacityMask(request.sizeBytes())
-            | pace.withShareLeftMask(Quorums.LARGER);
+    long able = pace.holdingMask(stateOf(lane).allowance().exceededThrough());
+    if (suffice(able, request)) {
+      return false;
+    }
+    able |= pace.withCapacityMask(request.sizeBytes()) | pace.withShareLeftMask(shareOf(lane));
     long timeoutNanos = request.deadlineNanos() - nowNanos;
     return !suffice(able, request)
         && suffice(followers.worthWaitingForMask(timeoutNanos, nowNanos), request);
@@ -124,7 +126,7 @@ public final class BackPressure {
         && followers.zones().spannedBy(mask) >= request.zones();
   }
 
-  /** How long the lane's recent writes were pending, up to a link timeout. */
+  /** How long the lane's recent writes were pending, up to two link timeouts. */
   public long latencyNanos(WriteLane lane) {
     return stateOf(lane).latency().nanos();
   }
@@ -135,11 +137,13 @@ public final class BackPressure {
     Lane state = stateOf(lane);
     state.allowance().onAppended(version, bytes);
     state.latency().onAppended(version, nowNanos);
-    if (lane == WriteLane.SMALLER_QUORUM) {
-      pace.chargeShare(Quorums.SMALLER, bytes);
-    } else if (lane == WriteLane.LARGER_QUORUM) {
-      pace.chargeShare(Quorums.LARGER, bytes);
+    if (lane.hasOtherQuorum()) {
+      pace.chargeShare(shareOf(lane), bytes);
     }
+  }
+
+  private static Quorums shareOf(WriteLane lane) {
+    return lane == WriteLane.SMALLER_QUORUM ? Quorums.SMALLER : Quorums.LARGER;
   }
 
   void tick(LongPredicate isVisible, long nowNanos) {

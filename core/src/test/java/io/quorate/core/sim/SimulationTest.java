@@ -39,6 +39,10 @@ final class SimulationTest {
   /** By default, so many seeds have an overloaded cluster. */
   private static final long OVERLOAD_SEEDS = 30;
 
+  /** Overloaded seeds with a rare plan, such as very slow disks or an ill-timed restart. */
+  private static final List<Long> HARD_OVERLOAD_SEEDS =
+      List.of(193L, 200L, 388L, 609L, 640L, 955L, 1668L, 2102L, 3636L);
+
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
 
@@ -77,6 +81,9 @@ final class SimulationTest {
     long first = only == null ? Long.getLong("quorate.firstSeed", 1) : only;
     long seeds = only == null ? Long.getLong("quorate.seeds", OVERLOAD_SEEDS) : 1;
     LongStream.range(first, first + seeds).parallel().forEach(seed -> run(seed, Scenario.OVERLOAD));
+    if (only == null) {
+      HARD_OVERLOAD_SEEDS.parallelStream().forEach(seed -> run(seed, Scenario.OVERLOAD));
+    }
     assertThat(failures).isEmpty();
     if (seeds >= OVERLOAD_SEEDS) {
       assertThat(total.missing())

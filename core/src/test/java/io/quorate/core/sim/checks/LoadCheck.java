@@ -119,6 +119,12 @@ public final class LoadCheck implements Observer {
         - bytesThrough.get((int) (persistedEverywhere() - ledger.base));
   }
 
+  /** The size of the writes that every node has persisted. */
+  public long persistedBytes() {
+    long lackedBytes = lackedBytes();
+    return bytesThrough.get(bytesThrough.size() - 1) - lackedBytes;
+  }
+
   private long persistedEverywhere() {
     long version = ledger.appended();
     for (long persisted : ledger.persistedThrough) {

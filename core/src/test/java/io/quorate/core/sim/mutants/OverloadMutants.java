@@ -30,6 +30,12 @@ public final class OverloadMutants {
             "followers.responding(nowNanos, silenceNanos)",
             "Long.bitCount(followers.keepingUpMask(nowNanos))"),
         Mutant.of(
+            "overload: a takeover gives the leader no time to find a restarted node",
+            Invariant.LOAD_KEEPS_LEADER,
+            "PreVote.java",
+            "return anyIsNew;",
+            "return false;"),
+        Mutant.of(
             "overload: default writes queue on the links",
             Invariant.LOAD_KEEPS_LOCK,
             "BackPressure.java",
@@ -53,6 +59,30 @@ public final class OverloadMutants {
             "ReplicationPace.java",
             "links[i].share(quorums).isLeft()",
             "true"),
+        Mutant.of(
+            "overload: the pace counts all of a batch that began before its period",
+            Invariant.LOAD_KEEPS_LOCK,
+            "ReplicationPace.java",
+            "(window.periodNanos + link.gapNanos)",
+            "Math.max(window.periodNanos, link.gapNanos)"),
+        Mutant.of(
+            "overload: a full link that is free for a moment gets a burst",
+            Invariant.LOAD_KEEPS_LOCK,
+            "BandwidthEstimate.java",
+            "nowNanos < fullUntilNanos",
+            "false"),
+        Mutant.of(
+            "overload: a smaller quorum floods its links while the default quorum is lost",
+            Invariant.LOAD_IS_SERVED,
+            "BackPressure.java",
+            "if (!lane.hasOtherQuorum())",
+            "if (lane != WriteLane.LARGER_QUORUM)"),
+        Mutant.of(
+            "overload: writes that a heartbeat reports earn no share",
+            Invariant.LOAD_IS_SERVED,
+            "CatchUp.java",
+            "follower.meter.onWritesAcknowledged(bytesBetween(before, sent));",
+            ""),
         Mutant.of(
             "overload: writes take the links just before their deadlines",
             Invariant.LOAD_IS_SERVED,

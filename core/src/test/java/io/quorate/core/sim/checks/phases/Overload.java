@@ -68,6 +68,7 @@ public final class Overload {
     }
     if (plan.downNanos() > 0) {
       restartNeededFollower();
+      requireShareOfCatchUp();
     }
     while (!check.hasSettled()) {
       requireProgress();
@@ -90,6 +91,21 @@ public final class Overload {
     world.events.record(SimEvent.RESTARTED_UNDER_LOAD);
   }
 
+  /**
+   * The bulk writers get a part of what the restarted node persists. That node takes batches which
+   * can outlast a period, so its pace does not say how much it has persisted by a given time.
+   */
+  private void requireShareOfCatchUp() {
+    long confirmedBefore = check.confirmedBulkBytes();
+    long persistedBefore = check.persistedBytes();
+    while (!check.hasSettled()) {
+      long persistedBytes = check.persistedBytes() - persistedBefore;
+      world.timeline.runFor(LoadPlan.DEFAULT_TIMEOUT_NANOS);
+      long bytes = check.confirmedBulkBytes() - confirmedBefore;
+      requireShare(bytes, persistedBytes, "of what the restarted node had persisted");
+    }
+  }
+
   /** Runs the last periods. */
   private void requireSteadyRate() {
     long beforeBytes = check.confirmedBulkBytes();
@@ -105,13 +121,17 @@ public final class Overload {
     }
   }
 
-  /** Runs one period. A short timeout may be too short for any write that finds a queue. */
+  /** Runs one period. */
   private void requireProgress() {
     long beforeBytes = check.confirmedBulkBytes();
     world.timeline.runFor(PERIOD_NANOS);
     long bytes = check.confirmedBulkBytes() - beforeBytes;
-    long possibleBytes = plan.capacity().bytesIn(PERIOD_NANOS);
-    String served = "the bulk writers got " + 100 * bytes / possibleBytes + " % of the pace";
+    requireShare(bytes, plan.capacity().bytesIn(PERIOD_NANOS), "of the pace");
+  }
+
+  /** A short timeout may be too short for any write that finds a queue. */
+  private void requireShare(long bytes, long possibleBytes, String ofWhat) {
+    String served = "the bulk writers got " + 100 * bytes / (possibleBytes + 1) + " % " + ofWhat;
     world.trace(() -> served + ", and a node lacks " + check.lackedBytes() + " bytes");
     int divisor = plan.hasSmallerQuorum() ? SMALLER_QUORUM_PROGRESS_DIVISOR : PROGRESS_DIVISOR;
     // The end of the period may cut off a write, and one large value is a tenth of a period.
