@@ -9,7 +9,9 @@ import socket
 import threading
 import warnings
 import weakref
+from collections.abc import Awaitable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
+from typing import Any, Callable
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, eventually
@@ -62,6 +64,39 @@ class EventLoops(FakeNodeCase):
         self.start_patch(mock.patch("quorate._core.claim.RENEWAL_SHARE", 1))
         asyncio.run(main())
         self.assertIn("DELETE", [request.method for request in self.node.requests])
+
+    def test_a_close_does_not_wait_for_a_block_that_awaits_it_through_another_task(self) -> None:
+        wrappers: dict[str, Callable[[Coroutine[Any, Any, None]], Awaitable[object]]] = {
+            "task": asyncio.create_task,
+            "wait_for": lambda close: asyncio.wait_for(close, PATIENCE),
+            "wait": lambda close: asyncio.wait([asyncio.create_task(close)]),
+            "shield": asyncio.shield,
+            "gather": lambda close: asyncio.gather(close, asyncio.sleep(0)),
+            "nested": lambda close: asyncio.wait_for(asyncio.shield(close), PATIENCE),
+        }
+
+        async def main(name: str) -> None:
+            client = self.connect_async(written(results=[{}, {}]))
+            async with client.lock("job", 600) as lock:
+                await wrappers[name](client.close())
+                await lock.write(quorate.Op.put("k", "last step"))
+
+        for name in wrappers:
+            with self.subTest(name):
+                asyncio.run(main(name))
+                self.assertEqual([request.method for request in self.node.requests], ["PUT", "POST", "DELETE"])
+
+    def test_a_close_waits_for_a_block_that_has_only_started_it(self) -> None:
+        async def main() -> None:
+            client = self.connect_async(written())
+            async with client.lock("job", 600) as lock:
+                close = asyncio.create_task(client.close())
+                await lock.wait_ended()
+                await asyncio.sleep(0.1)
+                self.assertFalse(close.done())
+            await close
+
+        asyncio.run(main())
 
     def test_an_unreachable_client_closes_its_connections(self) -> None:
         async def main() -> None:

@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 
 from .._core.ports import Address, Cleanup
 from .._system import SystemRuntime
+from .awaiters import find_awaiters
 from .connection import RECEIVE_BYTES, TransportConnection, connect
 from .tasks import BackgroundTask, FutureLatch, TaskGroup, TaskTurn, discard_outcome
 
@@ -32,6 +33,9 @@ class AsyncioRuntime(SystemRuntime):
 
     def task(self) -> object:
         return asyncio.current_task()
+
+    def awaiters(self) -> set[object]:
+        return find_awaiters()
 
     def latch(self) -> FutureLatch:
         return FutureLatch(self._loop)

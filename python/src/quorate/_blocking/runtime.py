@@ -27,6 +27,9 @@ class BlockingRuntime(SystemRuntime):
     def task(self) -> object:
         return threading.get_ident()
 
+    def awaiters(self) -> set[object]:
+        return {self.task()}
+
     def latch(self) -> ThreadLatch:
         return ThreadLatch()
 

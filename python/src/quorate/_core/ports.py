@@ -124,6 +124,9 @@ class Runtime(Protocol):
     def task(self) -> object:
         """The current thread or task itself, which stays the same from call to call."""
 
+    def awaiters(self) -> set[object]:
+        """The current thread or task, and those that are known to wait for it."""
+
     def mutex(self) -> AbstractContextManager[object]:
         """Creates a reentrant mutex."""
 

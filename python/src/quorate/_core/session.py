@@ -123,7 +123,7 @@ class Session:
         self._refuse_calls_after_tasks()
 
     async def close(self, cancelled: bool = False) -> None:
-        """All tasks share one timeout, and then all releases share another. Does not wait for the caller's task."""
+        """All tasks share one timeout, and then all releases share another. Waits for no task that awaits this."""
         self.begin_closing()
         mirrors, claims, keepers = self._mirrors.copy(), self._claims.copy(), self._keepers.copy()
         self._close_watches()
@@ -131,7 +131,9 @@ class Session:
             claim.stop()
         for keeper in keepers:
             keeper.on_client_closing()
-        finish = partial(self._finish, claims, keepers, self._runtime.caller(), self._runtime.task())
+        awaiters = self._runtime.awaiters()
+        holders = keepers | {claim for claim in claims if claim.runner not in awaiters}
+        finish = partial(self._finish, claims, keepers, holders, self._runtime.caller(), self._runtime.task())
         try:
             await self._runtime.clean_up(finish, cancelled=cancelled)
         finally:
@@ -139,9 +141,9 @@ class Session:
                 await mirror.finish()
 
     def is_in_task(self) -> bool:
-        """Whether the caller runs under a lock, or is the task of an election."""
-        task = self._runtime.task()
-        is_in_block = any(claim.runner == task for claim in self._claims.copy())
+        """Whether the caller or one of its awaiters runs under a lock, or the caller is the task of an election."""
+        task, awaiters = self._runtime.task(), self._runtime.awaiters()
+        is_in_block = any(claim.runner in awaiters for claim in self._claims.copy())
         return is_in_block or any(keeper.is_run_by(task) for keeper in self._keepers.copy())
 
     def disconnect(self) -> None:
@@ -174,9 +176,12 @@ class Session:
         await claim.acquire()
         return claim
 
-    async def _finish(self, claims: set[Claim], keepers: set[Keeper], caller: object, task: object) -> None:
+    async def _finish(
+        self, claims: set[Claim], keepers: set[Keeper], holders: set[Claim | Keeper], caller: object, task: object
+    ) -> None:
+        """`holders` are those whose tasks can end before the close does."""
         try:
-            for holder in claims | keepers:
+            for holder in holders:
                 await holder.wait_for_task(task)
             self._refuse_calls_after_tasks()
             self._close_caches()
@@ -188,7 +193,7 @@ class Session:
             await self._release_all(list(claims), deadline)
             for claim in claims:
                 await claim.wait_undone(deadline, caller)
-            for holder in claims | keepers:
+            for holder in holders:
                 await holder.wait_for_overdue_task(deadline, task)
             for keeper in keepers:
                 await keeper.finish(deadline, task)
