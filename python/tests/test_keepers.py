@@ -214,6 +214,20 @@ class SlowTasks(FakeNodeCase):
         client.close()
         self.assertEqual([request.method for request in self.node.requests], ["PUT", *["DELETE"] * 5])
 
+    def test_a_task_that_never_checks_its_lock_may_commit_late_in_a_close_but_not_loop(self) -> None:
+        timeout, steps = 10 * PATIENCE, list[str]()
+
+        def lead(lock: quorate.Lock) -> None:
+            client.close()
+            self.advance_clock(0.6 * timeout)
+            for step in ("first", "second"):
+                lock.write(Op.put("k", step))
+                steps.append(step)
+
+        client = self.connect(written(results=[{}, {}]), timeout=timeout)
+        client.campaign("leader", 10 * timeout, lead).wait_ended()
+        self.assertEqual(steps, ["first"])
+
 
 class RefusedElections(FakeNodeCase):
     def test_a_full_store_is_waited_out_but_a_forbidden_key_ends_the_election(self) -> None:

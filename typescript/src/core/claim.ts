@@ -47,6 +47,8 @@ export class Claim implements Resource {
   #isOverdue = false;
   /** Whether the holder has ever read `held` or `signal`, and so can learn of a stop. */
   #isChecked = false;
+  /** Whether the holder has begun a fenced write. */
+  #hasWritten = false;
   /** Aborted once the task awaits the close of the client. */
   readonly #closeAwaited = new AbortController();
   readonly #releaseCalled = new AbortController();
@@ -104,10 +106,10 @@ export class Claim implements Resource {
     return this.#stoppedAt < Infinity && (this.#isChecked || this.#calls.resources.hasEndedSilently);
   }
 
-  /** The task of an election runs until it is told to stop. If it never checks its lock, only a refusal tells it. */
+  /** Only a refusal ends the loop of a leader that never checks its lock. A first write is no sign of a loop. */
   get #refusesWrites(): boolean {
-    const isUnaware = !this.#endsWithClient && !this.#isChecked;
-    return isUnaware && now() >= this.#stoppedAt + UNAWARE_SHARE * this.#calls.settings.timeout;
+    const isUnawareLoop = !this.#endsWithClient && !this.#isChecked && this.#hasWritten;
+    return isUnawareLoop && now() >= this.#stoppedAt + UNAWARE_SHARE * this.#calls.settings.timeout;
   }
 
   onChecked(): void {
@@ -117,6 +119,7 @@ export class Claim implements Resource {
   /** Applies a batch with a condition on the key. */
   async write(items: readonly Item[], scope: Scope): Promise<BatchResult> {
     if (this.#isValid && !this.#refusesWrites) {
+      this.#hasWritten = true;
       try {
         return await this.key.store.batch([...items, this.key.fence()], this.key.w, scope);
       } catch (error) {

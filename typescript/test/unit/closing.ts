@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LockLostError } from "quorate";
-import { HOUR } from "../support/clock.js";
+import { LockLostError, Op } from "quorate";
+import { HOUR, moveWallClock } from "../support/clock.js";
 import { FakeNode } from "../support/fake-node.js";
 import { aborted, eventually, sleep } from "../support/helpers.js";
 
@@ -48,6 +48,22 @@ test("the reason of a close is a LockLostError for withLock, and an AbortError f
   await Promise.all([client.close(), failure]);
   const reasons = ["lock", "leader"].map((key) => (signals.get(key)?.reason as Error | undefined)?.name);
   assert.deepEqual(reasons, ["LockLostError", "AbortError"]);
+});
+
+test("a leader that never checks its lock may commit late in a close, but not loop", async (t) => {
+  await using node = await FakeNode.start((each) => each.succeed({ results: [{}, {}] }));
+  const client = node.client({ timeout: HOUR });
+  const steps: string[] = [];
+  const election = client.campaign("leader", { ttl: 10 * HOUR }, async (lock) => {
+    void client.close();
+    moveWallClock(t, 0.6 * HOUR);
+    for (const step of ["first", "second"]) {
+      await lock.write([Op.put("k", step)]);
+      steps.push(step);
+    }
+  });
+  await election.done;
+  assert.deepEqual(steps, ["first"]);
 });
 
 test("nested tasks of withLock that await the close find all keys released, and so may exit", async () => {

@@ -50,6 +50,7 @@ class Claim:
         self.has_keeper = False  # whether the client itself will release it
         self.runner: object = None  # the thread or task that runs under the lock, and will release it
         self.is_checked = False  # whether the holder can learn of a stop: it has checked the lock, or is cancelled
+        self._has_written = False  # whether the holder has begun a fenced write
         self._unregister = unregister  # called once closing the client has nothing left to do for this claim
         self._calls = key.store.calls
         self._runtime = self._calls.runtime
@@ -128,6 +129,7 @@ class Claim:
     async def write(self, operations: Sequence[Op]) -> BatchResult:
         """Applies a batch with a condition on the key."""
         if self._is_valid() and not self._refuses_writes():
+            self._has_written = True
             if result := await self.key.write(operations):
                 return result
             self._on_replaced()
@@ -185,9 +187,10 @@ class Claim:
         return not self.has_ended() and (valid or not self.key.grace)
 
     def _refuses_writes(self) -> bool:
-        """The task of an election runs until it is told to stop. If it never checks, only a refusal tells it."""
+        """Only a refusal ends the loop of a leader that never checks its lock. A first write is no sign of a loop."""
+        is_unaware_loop = self.has_keeper and not self.is_checked and self._has_written
         time_left = self._task_deadline - self._runtime.now()
-        return self.has_keeper and not self.is_checked and time_left <= (1 - UNAWARE_SHARE) * self._calls.timeout
+        return is_unaware_loop and time_left <= (1 - UNAWARE_SHARE) * self._calls.timeout
 
     def _should_stop(self) -> bool:
         return self.has_ended() or self._task_deadline < math.inf
