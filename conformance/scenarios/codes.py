@@ -11,6 +11,7 @@ from ..messages import Response
 from ..rules import ALWAYS, is_read, is_watch, is_write, lose_response
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .caches import edit_streams
+from .locks import LONG_TTL_MS
 
 NEW_CODE = "of_a_later_release"
 
@@ -62,6 +63,15 @@ def error_has_a_code_until_the_timeout(s: Stage) -> None:
 
     # The timeout can also end within an attempt, which then has no response.
     s.wait_for(has_code, "an error has the code not_leading")
+
+
+@scenario
+def error_of_a_registration_has_a_code(s: Stage) -> None:
+    """The client keeps the code of the refusal when it gives up on a name."""
+    s.store.put("instance", "data")
+    s.a.on(is_write, lambda exchange: exchange.apply().with_fields(code="condition_unmet"))  # an older node has none
+    registration = s.client().register("instance", LONG_TTL_MS, "service", "address")
+    expect_failure(registration.opening, "condition_failed", "condition_unmet")
 
 
 @scenario

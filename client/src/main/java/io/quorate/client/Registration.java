@@ -86,7 +86,8 @@ public final class Registration implements AutoCloseable {
               ? failed
               : new ConditionFailedException(
                   "the key " + name + " has not expired; give each running process its own name",
-                  0);
+                  0,
+                  failed.code().orElse(null));
         }
         warnings.onFailure("waits for an earlier lease of that name to expire", failed);
       }
