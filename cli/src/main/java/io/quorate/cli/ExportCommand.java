@@ -133,7 +133,7 @@ final class ExportCommand extends ClientCommand {
       terminal.err().println("exporting " + state.description());
       return state;
     } catch (ClusterException failed) {
-      throw CommandException.failed("the writes after the backup are unknown: " + failed.line());
+      throw failed.toCommandException("the writes after the backup are unknown: " + failed.line());
     }
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.call.ErrorCodes;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
@@ -43,7 +44,10 @@ final class IncrCommand extends WriteCommand {
           ExitStatus.FAILED,
           "the value of "
               + Formats.escaped(key)
-              + ", or the sum, is not a 64-bit integer; put one, or use another key");
+              + ", or the sum, is not a 64-bit integer; put one, or use another key",
+          notAnInteger instanceof ArithmeticException
+              ? ErrorCodes.OVERFLOW
+              : ErrorCodes.NOT_A_NUMBER);
     }
     json.print(
         terminal,

@@ -26,6 +26,8 @@ final class ErrorCodeOutputTest {
     "put k v, 412, condition_unmet, 4",
     "get k, 404, no_such_key, 3",
     "list, 400, of_a_later_release, 2",
+    "incr text, 409, not_a_number, 1",
+    "incr max, 409, overflow, 1",
     "du, 403, forbidden, 1",
     "members, 503, not_leading, 1"
   })
@@ -38,6 +40,8 @@ final class ErrorCodeOutputTest {
     node.createContext(
         "/", exchange -> send(exchange, status, "application/problem+json", problem));
     node.createContext("/v1/status", exchange -> send(exchange, 200, "application/json", LEADER));
+    serveValue(node, "text", "v");
+    serveValue(node, "max", Long.toString(Long.MAX_VALUE));
     node.start();
     try {
       List<String> text = errorLines(node, command, exitStatus);
@@ -48,6 +52,11 @@ final class ErrorCodeOutputTest {
     } finally {
       node.stop(0);
     }
+  }
+
+  private static void serveValue(HttpServer node, String key, String value) {
+    String entry = "{'key':'" + key + "','value':'" + value + "','epoch':1,'version':1}";
+    node.createContext("/v1/kv/" + key, exchange -> send(exchange, 200, "application/json", entry));
   }
 
   private static List<String> errorLines(HttpServer node, String command, int exitStatus) {

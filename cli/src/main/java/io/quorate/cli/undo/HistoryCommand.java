@@ -57,7 +57,7 @@ final class HistoryCommand extends PastCommand {
         throw failed.toCommandException();
       }
       print(backup, keys, terminal);
-      throw CommandException.failed("the writes after the backup are unknown: " + failed.line());
+      throw failed.toCommandException("the writes after the backup are unknown: " + failed.line());
     }
   }
 

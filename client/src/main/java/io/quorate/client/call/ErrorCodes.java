@@ -11,9 +11,11 @@ public final class ErrorCodes {
   public static final String CONDITION_UNMET = "condition_unmet";
   public static final String FEATURE_UNAVAILABLE = "feature_unavailable";
   public static final String HELD_BACK = "held_back";
+  public static final String NOT_A_NUMBER = "not_a_number";
   public static final String NO_SUCH_KEY = "no_such_key";
   public static final String NO_SUCH_LEASE = "no_such_lease";
   public static final String NO_SUCH_WRITE = "no_such_write";
+  public static final String OVERFLOW = "overflow";
   public static final String SEQUENCE_AHEAD = "sequence_ahead";
   public static final String SEQUENCE_EXPIRED = "sequence_expired";
   public static final String SEQUENCE_UNSUPPORTED = "sequence_unsupported";

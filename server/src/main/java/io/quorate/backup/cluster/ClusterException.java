@@ -65,6 +65,11 @@ public final class ClusterException extends Exception {
   }
 
   public CommandException toCommandException() {
-    return new CommandException(ExitStatus.FAILED, line(), code);
+    return toCommandException(line());
+  }
+
+  /** Keeps the code under another line. */
+  public CommandException toCommandException(String line) {
+    return new CommandException(ExitStatus.FAILED, line, code);
   }
 }

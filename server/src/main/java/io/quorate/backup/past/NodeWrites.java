@@ -98,7 +98,7 @@ final class NodeWrites {
         position = start;
       } catch (ClusterException failed) {
         if (failed.isRefusal() || ++attempts > MAX_ATTEMPTS) {
-          throw CommandException.failed(failed.line() + "; try again");
+          throw failed.toCommandException(failed.line() + "; try again");
         }
         Thread.sleep(Cluster.RETRY_PAUSE.toMillis());
       }

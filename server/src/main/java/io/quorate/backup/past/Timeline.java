@@ -174,7 +174,7 @@ public final class Timeline {
       if (sameCluster) {
         return false; // a caller without the role admin can still use the folder
       }
-      throw CommandException.failed(
+      throw failed.toCommandException(
           "cannot check that " + end.source() + " is a backup of this cluster: " + failed.line());
     }
     if (!sameCluster && !lineage.isRelatedTo(end.lineage())) {
