@@ -455,6 +455,12 @@ final class RareMutantsTest {
               "bytes <= Math.max(recentBytes, estimatedBytes)",
               "bytes <= 0"),
           Mutant.of(
+              "a lost disk takes back the commit of a membership",
+              "disk-lost-after-a-removal.txt",
+              "Replicator.java",
+              "membershipWasCommitted || followers.isMembershipCommitted();",
+              "followers.isMembershipCommitted();"),
+          Mutant.of(
               "a write passes a throttled one of its connection",
               "queue.BackPressureTest#laterWriteOfTheSameConnectionKeepsItsPlace",
               "ThrottledWrites.java",

@@ -68,6 +68,12 @@ public final class Replicator {
    */
   private boolean lacksQuorumSinceForced;
 
+  /**
+   * Stays set if a follower that had stored the membership loses its data, because that node's vote
+   * then counts for no candidate. Otherwise it could wait for its own entry into the epoch.
+   */
+  private boolean membershipWasCommitted;
+
   public Replicator(
       LeadershipClaim claim,
       LeaderSettings settings,
@@ -347,6 +353,7 @@ public final class Replicator {
     recordPolicy(follower, reply);
     follower.storedMembership |=
         reply.hasIntactData() && reply.votedFor().equals(claim.leadership());
+    membershipWasCommitted = membershipWasCommitted || followers.isMembershipCommitted();
     if (follower.leaving) {
       return;
     }
@@ -413,8 +420,7 @@ public final class Replicator {
         || lacksQuorumSinceForced
         || state.disk() == Disk.NONE
         || settings.containsDataOf(process)
-        || (followers.isMembershipCommitted()
-            && standing.wasUnchallengedAt(sinceNanos, follower.index));
+        || (membershipWasCommitted && standing.wasUnchallengedAt(sinceNanos, follower.index));
   }
 
   /** Ends the exception of a forced leader once {@link #mayEnter} has enough followers to poll. */
