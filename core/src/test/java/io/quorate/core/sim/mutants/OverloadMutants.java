@@ -61,7 +61,7 @@ public final class OverloadMutants {
             "true"),
         Mutant.of(
             "overload: the pace counts all of a batch that began before its period",
-            Invariant.LOAD_KEEPS_LOCK,
+            Invariant.LOAD_IS_SERVED,
             "ReplicationPace.java",
             "(window.periodNanos + link.gapNanos)",
             "Math.max(window.periodNanos, link.gapNanos)"),
