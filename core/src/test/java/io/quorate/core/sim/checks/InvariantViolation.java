@@ -229,7 +229,7 @@ public final class InvariantViolation extends AssertionError {
     HOLD_ENDS,
     /** A running voter is removed only once the others have its writes in a second zone. */
     REMOVAL_LEAVES_ZONES,
-    /** A leader puts few writes on links that carry none, except renewals and releases. */
+    /** A leader puts few writes on links that deliver none, except renewals and releases. */
     FLOOD_IS_BOUNDED,
     /** A request that would succeed with a node dead succeeds while that node is degraded. */
     NO_WORSE_THAN_DEAD,
