@@ -129,10 +129,14 @@ final class OwnClusterTest {
   }
 
   /** The leader, which is started last. */
+  /** Process IDs wrap around, at 32,768 or later. So one far below the highest is younger. */
   private static ProcessHandle youngestChild() {
-    return ProcessHandle.current()
-        .children()
-        .max(Comparator.comparingLong(ProcessHandle::pid))
+    List<ProcessHandle> children = ProcessHandle.current().children().toList();
+    long highest = children.stream().mapToLong(ProcessHandle::pid).max().orElseThrow();
+    return children.stream()
+        .max(
+            Comparator.comparing((ProcessHandle child) -> highest - child.pid() > 16_384)
+                .thenComparingLong(ProcessHandle::pid))
         .orElseThrow();
   }
 
