@@ -76,13 +76,12 @@ public final class Overload {
         LimitedCluster cluster = LimitedCluster.start(bench, store, scenario, data.path(), uplink);
         RetryingClients writers = cluster.writers(scenario.valueBytes())) {
       // A log preallocates its next file after a start and after a load, which takes bandwidth.
-      boolean disks = scenario == Scenario.DISKS;
-      Duration rest = disks ? RECOVERY : Duration.ZERO;
+      Duration rest = scenario == Scenario.DISKS ? RECOVERY : Duration.ZERO;
       bench.pause(rest);
       meanLatencyMillis(cluster); // warms up the path of small values
       writers.keepBusy(CAPACITY_CLIENTS);
       bench.pause(warmUp(scenario, store));
-      double capacity = rate(writers, disks ? bench.plan().overloadStep() : bench.plan().turn());
+      double capacity = rate(writers, bench.plan().overloadStep());
       if (capacity == 0) {
         throw CommandException.failed("no write was confirmed: " + writers.failures());
       }

@@ -17,9 +17,12 @@ public record Plan(int rounds, Duration turn, Duration warmup, Duration idle, lo
   public static final int DEFAULT_ROUNDS = 5;
   public static final int QUICK_ROUNDS = 3;
 
-  /** How long each rate of an overload is offered. In a full plan, that is two write timeouts. */
+  /**
+   * How long each rate of an overload is offered. In a full plan, that is four write timeouts. It
+   * is also twice the time in which a limited disk fills a file of the log and prepares the next.
+   */
   public Duration overloadStep() {
-    return turn.multipliedBy(2);
+    return turn.multipliedBy(4);
   }
 
   /** How many keys the large store has. */
