@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Parameters;
         "Checks a JSON file, and then writes its keys. Reads the output of export, list --json --values,"
             + " etcdctl get -w json and consul kv export, or one object of keys and values.")
 final class ImportCommand extends WriteCommand {
+  private static final Pattern PARTIAL_ROLLBACK =
+      Pattern.compile("rollback-[0-9.]+-[0-9.]+-partial\\.jsonl$");
+
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
@@ -70,6 +74,13 @@ final class ImportCommand extends WriteCommand {
               + "; set TMPDIR to a writable directory with enough space");
     }
     tally.printWarnings();
+    if (PARTIAL_ROLLBACK.matcher(file).find()) {
+      terminal
+          .err()
+          .println(
+              "warning: this rollback file may lack some of the lost writes, so keys that are not in"
+                  + " it may still have a value that was replaced or deleted");
+    }
     json.print(
         terminal,
         tally.summary(dryRun),

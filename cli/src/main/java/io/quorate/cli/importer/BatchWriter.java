@@ -22,6 +22,7 @@ final class BatchWriter {
   private final QuorateClient client;
   private final Quorum quorum;
   private final boolean ifAbsent;
+  private final ReplacedValues replaced;
   private final Tally tally;
   private final List<DumpEntry> pending = new ArrayList<>();
   private int pendingBytes;
@@ -29,10 +30,12 @@ final class BatchWriter {
   /** Shrinks when a node or a proxy refuses a batch as too large. */
   private int maxBytes = 256 << 10;
 
-  BatchWriter(QuorateClient client, Quorum quorum, boolean ifAbsent, Tally tally) {
+  BatchWriter(
+      QuorateClient client, Quorum quorum, boolean ifAbsent, ReplacedValues replaced, Tally tally) {
     this.client = client;
     this.quorum = quorum;
     this.ifAbsent = ifAbsent;
+    this.replaced = replaced;
     this.tally = tally;
   }
 
@@ -63,9 +66,15 @@ final class BatchWriter {
 
   private void write(List<DumpEntry> entries) throws CommandException {
     long now = System.currentTimeMillis();
-    List<DumpEntry> live = new ArrayList<>(entries);
-    live.removeIf(entry -> entry.millisLeft(now) <= 0);
-    tally.add(Tally.Count.EXPIRED, entries.size() - live.size());
+    List<DumpEntry> live = new ArrayList<>();
+    for (DumpEntry entry : entries) {
+      if (entry.millisLeft(now) > 0) {
+        live.add(entry);
+      } else {
+        tally.add(Tally.Count.EXPIRED, 1);
+        replaced.onEnded(entry);
+      }
+    }
     List<Operation> operations = live.stream().map(entry -> toOperation(entry, now)).toList();
     try {
       if (operations.size() == 1) {
@@ -76,8 +85,13 @@ final class BatchWriter {
       }
       live.forEach(tally::onWritten);
     } catch (ConditionFailedException failed) {
-      live.remove(failed.index());
-      tally.add(failed.isLeaseMissing() ? Tally.Count.ORPHANED : Tally.Count.EXISTING, 1);
+      DumpEntry skipped = live.remove(failed.index());
+      if (failed.isLeaseMissing()) {
+        tally.add(Tally.Count.ORPHANED, 1);
+        replaced.onEnded(skipped);
+      } else {
+        tally.add(Tally.Count.EXISTING, 1);
+      }
       writeHalves(live);
     } catch (RejectedException rejected) {
       if (live.size() == 1) {

@@ -1,6 +1,8 @@
 package io.quorate.cli.importer;
 
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key to import.
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
  * @param graceMillis 0 for none
  * @param lease the key of its lease; empty for none
  * @param deleted whether the key is to be deleted; the value is then empty
+ * @param lostRevision the revision of a write in a rollback file; null for any other input
  * @param line where the entry is in the input
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -20,6 +23,7 @@ record DumpEntry(
     long graceMillis,
     String lease,
     boolean deleted,
+    @Nullable Revision lostRevision,
     int line) {
   static final long NEVER = Long.MAX_VALUE;
 

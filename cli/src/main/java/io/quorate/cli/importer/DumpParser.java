@@ -3,6 +3,7 @@ package io.quorate.cli.importer;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -41,6 +42,10 @@ public final class DumpParser {
     long graceMillis;
     String lease = "";
     boolean deleted;
+    @Nullable Revision revision;
+
+    /** A listing has the fields epoch and version beside its revision; a rollback file does not. */
+    boolean isListed;
 
     Draft(JsonLocation start) {
       this.start = start;
@@ -132,13 +137,30 @@ public final class DumpParser {
         in.require(JsonToken.VALUE_TRUE, "true; omit the field deleted for a key with a value");
         entry.deleted = true;
       }
-      case "revision", "epoch", "version" -> in.skip();
+      case "revision" -> entry.revision = readRevision();
+      case "epoch", "version" -> {
+        entry.isListed = true;
+        in.skip();
+      }
       case "incomplete" -> throw in.error("the export failed at this point; run it again");
       default ->
           throw in.error(
               "unknown field '"
                   + in.name()
                   + "'; use key, value, value_base64, expires_at_ms, grace_ms or lease");
+    }
+  }
+
+  /** Null for another tool's revision, which is ignored. */
+  private @Nullable Revision readRevision() throws IOException, CommandException {
+    if (!in.is(JsonToken.VALUE_STRING)) {
+      in.skip();
+      return null;
+    }
+    try {
+      return Revision.parse(in.text());
+    } catch (IllegalArgumentException foreign) {
+      return null;
     }
   }
 
@@ -284,6 +306,7 @@ public final class DumpParser {
               entry.graceMillis,
               entry.lease,
               entry.deleted,
+              entry.isListed ? null : entry.revision,
               entry.start.getLineNr()));
     } else if (settings.skipInvalidKeys()) {
       tally.add(Tally.Count.INVALID, 1);

@@ -47,6 +47,7 @@ public final class Importer {
   private final boolean ifAbsent;
   private final boolean dryRun;
   private final Tally tally;
+  private final ReplacedValues replaced;
   private final BatchWriter writer;
   private long processed;
 
@@ -56,7 +57,8 @@ public final class Importer {
     this.ifAbsent = ifAbsent;
     this.dryRun = dryRun;
     this.tally = tally;
-    this.writer = new BatchWriter(client, quorum, ifAbsent, tally);
+    this.replaced = new ReplacedValues(client, quorum, ifAbsent, dryRun, tally);
+    this.writer = new BatchWriter(client, quorum, ifAbsent, replaced, tally);
   }
 
   public void run(Spool spool) throws CommandException {
@@ -133,6 +135,9 @@ public final class Importer {
           }
           if (entry.millisLeft(System.currentTimeMillis()) <= 0) {
             tally.add(Tally.Count.EXPIRED, 1);
+            if (entry.lostRevision() != null && existing.contains(entry)) {
+              replaced.onEnded(entry);
+            }
           } else if (ifAbsent && entry.deleted()) {
             tally.add(Tally.Count.SKIPPED_DELETES, 1);
           } else if (ifAbsent && existing.contains(entry)) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.importer;
 
+import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * key length (2 bytes), key, value length (4), value, expiry (8), grace (8), lease (writeUTF),
- * deleted (1), line (4)
+ * deleted (1), lost revision (1, and 16 if there is one), line (4)
  * </pre>
  */
 public final class Spool implements AutoCloseable {
@@ -100,6 +101,7 @@ public final class Spool implements AutoCloseable {
         out.writeLong(entry.graceMillis());
         out.writeUTF(entry.lease());
         out.writeBoolean(entry.deleted());
+        writeRevision(out, entry.lostRevision());
         out.writeInt(entry.line());
       }
       out.flush();
@@ -108,6 +110,15 @@ public final class Spool implements AutoCloseable {
     }
     buffered.clear();
     bufferedBytes = 0;
+  }
+
+  private static void writeRevision(DataOutputStream out, @Nullable Revision revision)
+      throws IOException {
+    out.writeBoolean(revision != null);
+    if (revision != null) {
+      out.writeLong(revision.epoch());
+      out.writeLong(revision.version());
+    }
   }
 
   void forEach(Visitor visitor) throws CommandException {
@@ -189,6 +200,7 @@ public final class Spool implements AutoCloseable {
           in.readLong(),
           in.readUTF(),
           in.readBoolean(),
+          in.readBoolean() ? new Revision(in.readLong(), in.readLong()) : null,
           in.readInt());
     }
 

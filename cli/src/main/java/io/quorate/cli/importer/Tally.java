@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Counts what happens to the entries, and reports the progress and the result. */
 public final class Tally {
@@ -25,7 +26,8 @@ public final class Tally {
     DROPPED_LEASES(""),
     DROPPED_FLAGS(""),
     DELETED(""),
-    SKIPPED_DELETES("to delete, because of --if-absent");
+    SKIPPED_DELETES("to delete, because of --if-absent"),
+    KEPT_NEWER("");
 
     /** Empty unless such entries are skipped. */
     private final String skipReason;
@@ -40,6 +42,7 @@ public final class Tally {
   private final LongSupplier nanoClock;
   private long reportedNanos;
   private long checked;
+  private @Nullable DumpEntry firstKept;
 
   public Tally(PrintStream err, LongSupplier nanoClock) {
     this.err = err;
@@ -53,6 +56,14 @@ public final class Tally {
 
   void onWritten(DumpEntry entry) {
     add(entry.deleted() ? Count.DELETED : Count.IMPORTED, 1);
+  }
+
+  /** The cluster has a value that was written after this entry's, which has ended. */
+  void onNewerValueKept(DumpEntry entry) {
+    add(Count.KEPT_NEWER, 1);
+    if (firstKept == null) {
+      firstKept = entry;
+    }
   }
 
   long get(Count count) {
@@ -85,9 +96,13 @@ public final class Tally {
     err.println(
         "warning: the input empties "
             + keys(count)
-            + " with a value in the cluster, starting with '"
-            + first.keyText().replaceAll("\\p{Cntrl}", "?")
-            + "'; if the export has left out the values, as --keys-only does, repeat it with them");
+            + " with a value in the cluster, starting with "
+            + quotedKey(first)
+            + "; if the export has left out the values, as --keys-only does, repeat it with them");
+  }
+
+  private static String quotedKey(DumpEntry entry) {
+    return "'" + entry.keyText().replaceAll("\\p{Cntrl}", "?") + "'";
   }
 
   /** Names what the user may expect in the cluster, and will not find. */
@@ -95,11 +110,18 @@ public final class Tally {
     if (checked == 0) {
       err.println("warning: the input has no keys; check that its export has succeeded");
     }
+    if (firstKept != null) {
+      err.println(
+          "warning: the cluster keeps its newer value of "
+              + keys(get(Count.KEPT_NEWER))
+              + " whose lost write has expired or lacks its lease, starting with "
+              + quotedKey(firstKept));
+    }
     if (get(Count.DROPPED_LEASES) > 0) {
       err.println(
           "warning: "
               + keys(get(Count.DROPPED_LEASES))
-              + " had a lease in etcd, and will not expire here; --etcd-leases takes a time to live, or skip");
+              + " had a lease in etcd, and will not expire here; an import with --etcd-leases 5m gives that time to live to those that it writes");
     }
     if (get(Count.DROPPED_FLAGS) > 0) {
       err.println(
