@@ -8,3 +8,9 @@ until timeout 3 bash -c "</dev/tcp/$NAME/8080" 2>/dev/null; do
   if [ -e "$FILE" ]; then exec quorate restore "$FILE"; fi
   sleep 1
 done
+
+# The leader now has the data for this node, which does not start on an interrupted restore. The marker goes last.
+if [ -e "$DATA_DIR/restore.unfinished" ]; then
+  rm -f "$DATA_DIR"/{snapshot-*,segment-*,failover,secured}
+  rm "$DATA_DIR/restore.unfinished"
+fi

@@ -4,6 +4,7 @@ import io.quorate.backup.cluster.Selection;
 import io.quorate.backup.folder.FileNames;
 import io.quorate.backup.past.Moment;
 import io.quorate.backup.past.MomentParser;
+import io.quorate.backup.past.PastCluster;
 import io.quorate.backup.past.PastState;
 import io.quorate.backup.past.StateSnapshot;
 import io.quorate.backup.past.Timeline;
@@ -17,6 +18,7 @@ import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.offline.Restore;
+import io.quorate.log.offline.RestoreTarget;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.DirectoryOwner;
@@ -103,18 +105,16 @@ final class RestoreCommand implements Subcommand {
           "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
     }
     List<String> configured = configuredMembers(terminal);
-    PastState past = isFolder ? load(terminal) : null;
-    long incarnation = new SecureRandom().nextLong();
-    SnapshotFile.Summary summary;
+    RestoreReport report;
     try {
-      summary =
-          past == null
-              ? restore(to, incarnation, terminal)
-              : Restore.fromStream(file.toString(), new StateSnapshot(past), to, incarnation);
+      report =
+          isFolder
+              ? restoreFolder(to, terminal)
+              : new RestoreReport(to, restoreFile(to, terminal), null, null);
     } catch (RefusedException | CorruptionException refused) {
-      throw CommandException.failed("nothing was restored: " + refused.getMessage());
+      throw failure(refused.getMessage(), to);
     } catch (IOException failed) {
-      throw CommandException.failed("nothing was restored: " + FileFailure.describe(failed));
+      throw failure(FileFailure.describe(failed), to);
     }
     if (DirectoryOwner.differsFor(to.resolve(DataDirectory.IDENTITY))) {
       terminal
@@ -124,50 +124,43 @@ final class RestoreCommand implements Subcommand {
                   + to
                   + ": chown them if the node runs as that user");
     }
-    List<String> members = summary.head().members();
-    BackupMembers.difference(members, configured)
-        .ifPresent(
-            difference ->
-                terminal
-                    .err()
-                    .println(
-                        "warning: "
-                            + difference
-                            + "; unless that is intended, correct CLUSTER_URLS or FOLLOWER_URLS before you start the nodes"));
-    if (members.isEmpty() && !configured.isEmpty()) {
-      terminal
-          .err()
-          .println(
-              "the backup does not name its members: check that "
-                  + String.join(",", configured)
-                  + " are the nodes you want");
-    }
-    json.print(
-        terminal,
-        "restored "
-            + describe(summary)
-            + " to "
-            + to
-            + (members.isEmpty() ? "" : "\nthe backup's members were " + String.join(",", members))
-            + (past == null ? "" : describeNextSteps(past, summary)),
-        out -> {
-          StateHead state = summary.head().state();
-          out.writeStringField("data_dir", to.toString());
-          out.writeNumberField("entries", summary.entries());
-          out.writeNumberField("epoch", state.epochState().leadership().epoch());
-          out.writeNumberField("version", state.lastVersion());
-          out.writeFieldName("members");
-          out.writeArray(members.toArray(String[]::new), 0, members.size());
-          if (past != null) {
-            out.writeStringField("revision", past.revision().toString());
-          }
-        });
+    report.compareMembers(configured).ifPresent(terminal.err()::println);
+    json.print(terminal, report.text(), report::writeFields);
     return ExitStatus.OK;
   }
 
-  private PastState load(Terminal terminal)
-      throws CommandException, IOException, InterruptedException {
+  private static CommandException failure(@Nullable String cause, Path to) {
+    return CommandException.failed(
+        "nothing was restored: "
+            + cause
+            + (Files.exists(to.resolve(DataDirectory.UNFINISHED_RESTORE))
+                ? "; no node starts on " + to + " until a restore into it has finished"
+                : ""));
+  }
+
+  private RestoreReport restoreFolder(Path to, Terminal terminal)
+      throws CommandException,
+          RefusedException,
+          CorruptionException,
+          IOException,
+          InterruptedException {
     Moment moment = MomentParser.parse(at);
+    try (RestoreTarget target = RestoreTarget.claim(to)) {
+      PastState past;
+      try {
+        past = load(moment, terminal);
+      } catch (CommandException refused) {
+        target.abandon();
+        throw refused;
+      }
+      SnapshotFile.Summary summary =
+          Restore.fromStream(file.toString(), new StateSnapshot(past), target, newIncarnation());
+      return new RestoreReport(to, summary, past.revision(), PastCluster.of(past).lastKnownAt());
+    }
+  }
+
+  private PastState load(Moment moment, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
     Timeline timeline = Timeline.open("FILE", file);
     timeline.warnOfProblems(terminal);
     try (Progress progress = Progress.on(terminal, "read")) {
@@ -175,14 +168,6 @@ final class RestoreCommand implements Subcommand {
       terminal.err().println("restoring " + state.description());
       return state;
     }
-  }
-
-  /** An age, or the end of a running backup, would give each node another revision. */
-  private static String describeNextSteps(PastState past, SnapshotFile.Summary summary) {
-    return "\nrestore the other nodes with --at "
-        + past.revision()
-        + "; the backup has floor "
-        + summary.head().minWriteQuorum();
   }
 
   private List<String> configuredMembers(Terminal terminal) throws CommandException {
@@ -198,18 +183,26 @@ final class RestoreCommand implements Subcommand {
     }
   }
 
-  private SnapshotFile.Summary restore(Path to, long incarnation, Terminal terminal)
+  private SnapshotFile.Summary restoreFile(Path to, Terminal terminal)
       throws RefusedException, CorruptionException, IOException {
-    if (file.equals(STANDARD_STREAM)) {
-      return Restore.fromStream(
-          "standard input", Channels.newChannel(terminal.in()), to, incarnation);
+    boolean isStandardInput = file.equals(STANDARD_STREAM);
+    if (!isStandardInput && Files.isRegularFile(file)) {
+      return Restore.run(file, to, newIncarnation());
     }
-    if (Files.isRegularFile(file)) {
-      return Restore.run(file, to, incarnation);
+    // Opening a named pipe waits for its sender, so the claim comes first.
+    try (RestoreTarget target = RestoreTarget.claim(to)) {
+      if (isStandardInput) {
+        return Restore.fromStream(
+            "standard input", Channels.newChannel(terminal.in()), target, newIncarnation());
+      }
+      try (FileChannel pipe = FileChannel.open(file)) {
+        return Restore.fromStream(file.toString(), pipe, target, newIncarnation());
+      }
     }
-    try (FileChannel pipe = FileChannel.open(file)) {
-      return Restore.fromStream(file.toString(), pipe, to, incarnation);
-    }
+  }
+
+  private static long newIncarnation() {
+    return new SecureRandom().nextLong();
   }
 
   static @Nullable Path configuredDataDirectory(Terminal terminal) {

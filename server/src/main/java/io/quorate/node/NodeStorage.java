@@ -22,6 +22,7 @@ import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;
 import io.quorate.node.control.DamageHandler;
@@ -155,8 +156,9 @@ record NodeStorage(
       throws RefusedException, CorruptionException, IOException {
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
-      SecuredFile.check(
-          directory, config.credentials().accounts() != null, config.unsecuredStart());
+      UnsecuredStart mark =
+          SecuredFile.check(
+              directory, config.credentials().accounts() != null, config.unsecuredStart());
       ClusterIdentity cluster = directory.cluster();
       long earlierReadLeaseNanos = storeReadLease(directory, config.readLeaseNanos());
       compact(directory, config.log().segmentBytes());
@@ -182,7 +184,12 @@ record NodeStorage(
       SnapshotTrigger snapshots = SnapshotTrigger.attach(log, state, threads::beginSnapshot);
       Persistence persistence =
           new Persistence(
-              log, threads, snapshots, config.log().fsync(), attachRollbackArchive(path, state));
+              log,
+              threads,
+              snapshots,
+              config.log().fsync(),
+              attachRollbackArchive(path, state),
+              mark);
       return new NodeStorage(
           state,
           directory.incarnation(),

@@ -26,6 +26,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FaultTolerance;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.memory.NodeMemory;
 import io.quorate.metrics.DurationCounts;
@@ -155,7 +156,12 @@ public final class NodeDriver {
     this.memory = new CoreMemory(core, NodeMemory.unlimited(), nodeSettings.limits());
     this.digests = new Digests(loop, core);
     this.localReplica = new LocalReplica(loop, core, this::refreshRole);
-    this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
+    // A secured node without a disk has no stored mark, but its backups need one.
+    UnsecuredStart mark =
+        credentials.authenticatesClients() ? UnsecuredStart.WARN : UnsecuredStart.ALLOW;
+    this.export =
+        new StateExport(
+            loop, core, nodeSettings.initialMinimum(), mark.atLeast(persistence.unsecuredStart()));
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
     this.recorder = new HistoryRecorder(this, ticker, nodeSettings.limits().linkTimeoutNanos());

@@ -5,6 +5,7 @@ import io.quorate.log.Log;
 import io.quorate.log.LogCounts;
 import io.quorate.log.LogThreads;
 import io.quorate.log.SnapshotTrigger;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
@@ -24,16 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots begins the log's snapshots
  * @param fsync when the log is fsynced; null where there is no log
  * @param rollbacks saves the confirmed writes that the node has to drop
+ * @param unsecuredStart the mark of the data directory
  */
 public record Persistence(
     @Nullable Log log,
     @Nullable LogThreads threads,
     @Nullable SnapshotTrigger snapshots,
     @Nullable Fsync fsync,
-    @Nullable RollbackArchive rollbacks) {
+    @Nullable RollbackArchive rollbacks,
+    UnsecuredStart unsecuredStart) {
 
   /** Everything is in memory. */
-  public static final Persistence NOTHING = new Persistence(null, null, null, null, null);
+  public static final Persistence NOTHING =
+      new Persistence(null, null, null, null, null, UnsecuredStart.ALLOW);
 
   static final HealthProblem DISK_FULL =
       HealthProblem.Kind.DISK_FULL.because("the disk of DATA_DIR is full");

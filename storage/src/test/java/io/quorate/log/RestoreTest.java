@@ -7,7 +7,9 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.offline.Restore;
+import io.quorate.log.offline.RestoreTarget;
 import io.quorate.log.offline.Verify;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
@@ -16,6 +18,7 @@ import io.quorate.log.storage.DirectoryIdentity;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.UnsecuredStart;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -48,7 +51,8 @@ final class RestoreTest {
     }
     backup = temporary.resolve("backup");
     var writer =
-        new SnapshotFile.Writer(new SnapshotFile.Head(3, 1, 0, state.stateHead(), List.of()));
+        new SnapshotFile.Writer(
+            new SnapshotFile.Head(3, 1, 0, state.stateHead(), List.of(), UnsecuredStart.REFUSE));
     try (FileChannel out =
         FileChannel.open(backup, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       out.write(writer.bytes());
@@ -154,17 +158,52 @@ final class RestoreTest {
     assertRefusedWithoutItsSnapshot(storage, Snapshots.name(0));
   }
 
-  @Test
-  void truncatedStreamLeavesNoDataAndACompleteOneCanFollow() throws Exception {
-    byte[] bytes = Files.readAllBytes(backup);
-    Path directory = temporary.resolve("piped");
-    var truncated = Channels.newChannel(new ByteArrayInputStream(bytes, 0, bytes.length - 1));
-    assertThatThrownBy(() -> Restore.fromStream("pipe", truncated, directory, 9))
-        .isInstanceOf(CorruptionException.class);
-    assertThat(directory).isDirectoryNotContaining(file -> !file.endsWith("lock"));
+  private static SnapshotFile.Summary fromPipe(byte[] bytes, Path directory) throws Exception {
+    try (RestoreTarget target = RestoreTarget.claim(directory)) {
+      return Restore.fromStream(
+          "pipe", Channels.newChannel(new ByteArrayInputStream(bytes)), target, 9);
+    }
+  }
 
-    var complete = Channels.newChannel(new ByteArrayInputStream(bytes));
-    assertThat(Restore.fromStream("pipe", complete, directory, 9).entries()).isEqualTo(5);
+  private static void assertUnfinished(Path directory) {
+    assertThatThrownBy(() -> DataDirectory.open(directory, 1, 77))
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining("has an unfinished restore; run the restore again");
+  }
+
+  @Test
+  void noNodeStartsAfterATruncatedStreamAndACompleteOneCanFollow() throws Exception {
+    byte[] bytes = Files.readAllBytes(backup);
+    for (int length : List.of(0, bytes.length - 1)) {
+      Path directory = temporary.resolve("piped-" + length);
+      assertThatThrownBy(() -> fromPipe(Arrays.copyOf(bytes, length), directory))
+          .isInstanceOf(CorruptionException.class);
+      assertUnfinished(directory);
+      assertThat(fromPipe(bytes, directory).entries()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void noNodeStartsAfterARestoreThatHasOnlyBegunToReadOrAfterARefusedRepetition() throws Exception {
+    Path directory = temporary.resolve("restored");
+    RestoreTarget.claim(directory).close();
+    assertUnfinished(directory);
+    assertThat(Verify.of(directory).text()).contains("has an unfinished restore");
+
+    Path broken = Files.write(temporary.resolve("broken"), new byte[100]);
+    assertThatThrownBy(() -> Restore.run(broken, directory, 99))
+        .isInstanceOf(CorruptionException.class);
+    assertUnfinished(directory);
+  }
+
+  @Test
+  void repeatedRestoreDeletesNoForeignFile() throws Exception {
+    Path directory = temporary.resolve("restored");
+    RestoreTarget.claim(directory).close();
+    Path copy = Files.copy(backup, directory.resolve("only-copy"));
+    assertThatThrownBy(() -> fromPipe(Files.readAllBytes(copy), directory))
+        .hasMessageContaining("it has \"only-copy\"; move that away");
+    assertThat(copy).exists();
   }
 
   @Test
@@ -192,6 +231,9 @@ final class RestoreTest {
               .isInstanceOf(RefusedException.class);
         } else {
           again++;
+          if (!storage.list().isEmpty()) {
+            assertThatThrownBy(() -> start(storage)).hasMessageContaining("unfinished restore");
+          }
           Restore.into(storage, backup, IDENTITY.incarnation());
         }
         storage.killOrCrash(seed);
@@ -199,8 +241,9 @@ final class RestoreTest {
         assertThat(process.state.toString())
             .as("seed %d, after %d operations", seed, operations)
             .isEqualTo(state.toString());
+        assertThat(SecuredFile.read(storage)).isEqualTo(UnsecuredStart.REFUSE);
         process.close();
-        assertThat(storage.has(Restore.ATTEMPT)).isFalse();
+        assertThat(storage.has(DataDirectory.UNFINISHED_RESTORE)).isFalse();
       }
     }
     assertThat(again).isBetween(300, 3_900);
@@ -230,10 +273,13 @@ final class RestoreTest {
     byte[] bytes = Files.readAllBytes(backup);
     Path broken = temporary.resolve("broken");
     Files.write(broken, Arrays.copyOf(bytes, bytes.length - 1));
-    Path directory = temporary.resolve("restored");
-    assertThatThrownBy(() -> Restore.run(broken, directory, 99))
-        .isInstanceOf(CorruptionException.class);
-    assertThat(directory).doesNotExist();
+    Path parent = Files.createDirectory(temporary.resolve("parent"));
+    Path directory = parent.resolve("new/restored");
+    for (Path target : List.of(parent, directory)) {
+      assertThatThrownBy(() -> Restore.run(broken, target, 99))
+          .isInstanceOf(CorruptionException.class);
+      assertThat(parent).isEmptyDirectory();
+    }
     assertThat(Restore.run(backup, directory, 99).entries()).isEqualTo(5);
     assertThat(Verify.of(directory).text()).contains("version 5", "a clean end");
   }

@@ -231,6 +231,31 @@ final class ChartIT {
         .hasSameBinaryContentAs(Path.of("../cli/src/main/archive/systemd/backup.sh"));
   }
 
+  @Test
+  void podWhoseRestoreWasInterruptedJoinsAClusterThatServes(@TempDir Path volume)
+      throws IOException {
+    for (String file : List.of("restore.unfinished", "snapshot-1", "segment-1", "secured")) {
+      Files.createFile(volume.resolve(file));
+    }
+    // The function stands in for a connection to the cluster's service.
+    var script =
+        new ProcessBuilder("bash", "-c", "timeout() { :; }; . " + CHART + "/files/restore.sh");
+    script
+        .environment()
+        .putAll(
+            Map.of(
+                "HOSTNAME",
+                "quorate-2",
+                "NAME",
+                "quorate",
+                "FILE",
+                "none",
+                "DATA_DIR",
+                volume.toString()));
+    Command.output(script);
+    assertThat(volume).isEmptyDirectory();
+  }
+
   private static Command helm(String... arguments) {
     return Command.run(
         new ProcessBuilder(Stream.concat(Stream.of("helm"), Stream.of(arguments)).toList())

@@ -24,10 +24,17 @@ public final class StateSnapshot implements ReadableByteChannel {
     RecordedRun run = Objects.requireNonNull(state.run().recorded());
     StateHead head =
         run.lineageAt(state.revision().version()).headAt(state.revision()).orElseThrow();
+    PastCluster cluster = PastCluster.of(state);
     this.minWriteQuorum = base.minWriteQuorum();
     this.writer =
         new SnapshotFile.Writer(
-            new SnapshotFile.Head(base.incarnation(), minWriteQuorum, 0, head, base.members()));
+            new SnapshotFile.Head(
+                base.incarnation(),
+                minWriteQuorum,
+                0,
+                head,
+                cluster.members(),
+                cluster.unsecuredStart()));
     this.entries = state.entries().values().iterator();
     this.part = writer.bytes();
   }

@@ -6,7 +6,7 @@ import io.quorate.audit.AuditPrefixes;
 import io.quorate.core.data.Key;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
-import io.quorate.log.directory.SecuredFile;
+import io.quorate.log.storage.UnsecuredStart;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,10 +54,10 @@ final class AccessVariables {
         accounts.orElse(null));
   }
 
-  static Optional<SecuredFile.Policy> unsecuredStart(Environment environment)
+  static Optional<UnsecuredStart> unsecuredStart(Environment environment)
       throws InvalidVariableException {
     Optional<String> given = environment.get(Variable.UNSECURED_START);
-    Optional<SecuredFile.Policy> policy = given.flatMap(SecuredFile.Policy::parse);
+    Optional<UnsecuredStart> policy = given.flatMap(UnsecuredStart::parse);
     if (given.isPresent() && policy.isEmpty()) {
       throw new InvalidVariableException(Variable.UNSECURED_START, given.get());
     }

@@ -11,7 +11,7 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.ReceiptReserve;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
-import io.quorate.log.directory.SecuredFile;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.logging.LogFormat;
 import io.quorate.memory.MemoryPlan;
 import io.quorate.replication.api.Role;
@@ -79,7 +79,7 @@ public record NodeConfig(
     int linkConnections,
     HttpOptions http,
     Credentials.Settings credentials,
-    Optional<SecuredFile.Policy> unsecuredStart,
+    Optional<UnsecuredStart> unsecuredStart,
     int eventLoops,
     String transport,
     Duration compareInterval,

@@ -42,7 +42,7 @@ public final class StoredMembers {
         .ifPresent(
             difference ->
                 LOG.warn(
-                    "{}; unless that is intended, correct CLUSTER_URLS or FOLLOWER_URLS and restore again",
+                    "{}; unless that is intended, correct CLUSTER_URLS or FOLLOWER_URLS, empty each DATA_DIR, and restore again",
                     difference));
   }
 

@@ -5,6 +5,7 @@ import io.quorate.core.Node;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.process.Background;
 import io.quorate.replication.api.SnapshotStream;
 
@@ -17,16 +18,19 @@ public final class StateExport {
   private final EventLoop loop;
   private final Node core;
   private final int minWriteQuorum;
+  private final UnsecuredStart unsecuredStart;
   private final SnapshotBarrier barrier;
   private final Background background = new Background("snapshot");
 
   /**
    * @param minWriteQuorum the cluster's minimum write quorum
+   * @param unsecuredStart the mark that the snapshots get
    */
-  public StateExport(EventLoop loop, Node core, int minWriteQuorum) {
+  public StateExport(EventLoop loop, Node core, int minWriteQuorum, UnsecuredStart unsecuredStart) {
     this.loop = loop;
     this.core = core;
     this.minWriteQuorum = minWriteQuorum;
+    this.unsecuredStart = unsecuredStart;
     this.barrier = new SnapshotBarrier(loop, this::isAtOneVersion);
   }
 
@@ -77,6 +81,6 @@ public final class StateExport {
 
   private SnapshotFile.Head head() {
     return SnapshotFile.Head.ofBackup(
-        core.process().incarnation(), minWriteQuorum, core.state().head());
+        core.process().incarnation(), minWriteQuorum, core.state().head(), unsecuredStart);
   }
 }

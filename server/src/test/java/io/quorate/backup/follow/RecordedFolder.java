@@ -24,6 +24,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.UnsecuredStart;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -143,9 +144,15 @@ final class RecordedFolder implements AutoCloseable {
   }
 
   Path base(long millis) throws DamagedFileException, IOException {
+    return base(millis, List.of(), UnsecuredStart.ALLOW);
+  }
+
+  Path base(long millis, List<String> members, UnsecuredStart mark)
+      throws DamagedFileException, IOException {
     FolderWriter.BaseStart start = writer.startBase();
     Path unfinished = path.resolve(FileNames.UNFINISHED_BASE);
-    var head = new SnapshotFile.Head(7, 1, 0, lineage.headAt(revision()).orElseThrow(), List.of());
+    var head =
+        new SnapshotFile.Head(7, 1, 0, lineage.headAt(revision()).orElseThrow(), members, mark);
     var snapshot = new SnapshotFile.Writer(head);
     try (FileChannel out =
         FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

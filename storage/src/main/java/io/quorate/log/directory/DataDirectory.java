@@ -49,6 +49,9 @@ public final class DataDirectory implements AutoCloseable {
 
   public static final String IDENTITY = "identity";
 
+  /** The marker that a restore creates first, and deletes after it has written the identity. */
+  public static final String UNFINISHED_RESTORE = "restore" + Storage.UNFINISHED;
+
   private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
   private static final int FORMAT = 3;
   private static final int FORMAT_WITH_TIME = 4;
@@ -88,7 +91,8 @@ public final class DataDirectory implements AutoCloseable {
    * @param minWriteQuorum {@code MIN_WRITE_QUORUM}
    * @param newIncarnation the incarnation, if the directory is initialised now
    * @throws RefusedException when another process has it open, when it was created with another
-   *     minimum write quorum, or when it has files but is not a data directory
+   *     minimum write quorum, or when it has files but is not a data directory, as after an
+   *     interrupted restore
    * @throws CorruptionException when its identity cannot be read
    */
   public static DataDirectory open(Storage storage, int minWriteQuorum, long newIncarnation)
@@ -326,10 +330,22 @@ public final class DataDirectory implements AutoCloseable {
         .orElse(null);
   }
 
+  /** Whether a restore has begun to write these files, and has not finished. */
+  public static boolean hasUnfinishedRestore(List<String> files) {
+    return files.contains(UNFINISHED_RESTORE) && !files.contains(IDENTITY);
+  }
+
   /** Reads the identity; null when the directory is empty. */
   public static @Nullable DirectoryIdentity identity(StoredFiles storage)
       throws RefusedException, CorruptionException, IOException {
     List<String> files = storage.list();
+    if (hasUnfinishedRestore(files)) {
+      // Otherwise a node would serve an empty store in place of the backup.
+      throw new RefusedException(
+          storage.name()
+              + " has an unfinished restore; run the restore again, or empty the directory to"
+              + " start without the backup's data");
+    }
     if (!files.contains(IDENTITY)) {
       String existing = firstFinished(files);
       if (existing == null || Quarantine.hasEmptied(files)) {

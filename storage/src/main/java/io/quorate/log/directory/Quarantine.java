@@ -94,7 +94,8 @@ public final class Quarantine {
     return files.list().stream().filter(COMPLETE.asMatchPredicate()).count();
   }
 
-  private static boolean isNodeFile(String file) {
+  /** Whether this is the name of a file with a node's data or state. */
+  public static boolean isNodeFile(String file) {
     return SMALL_FILES.contains(file)
         || DATA_FILE.matcher(file).matches()
         || file.endsWith(Storage.UNFINISHED);

@@ -2,36 +2,28 @@ package io.quorate.log.directory;
 
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StoredFiles;
+import io.quorate.log.storage.UnsecuredStart;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code secured} of a data directory, which a node with AUTH_FILE writes. It contains one
- * {@link Policy} as a word of ASCII. Earlier releases ignore it.
+ * The file {@code secured} of a data directory, which a node with AUTH_FILE writes, and a restore
+ * of its backup. It contains one {@link UnsecuredStart} as a word of ASCII. Earlier releases ignore
+ * it.
  */
 public final class SecuredFile {
 
-  /** What a node without AUTH_FILE does with data that was secured. */
-  public enum Policy {
-    WARN,
-    REFUSE,
-    /** Also replaces the stored policy, so that the data no longer counts as secured. */
-    ALLOW;
-
-    public static Optional<Policy> parse(String word) {
-      String name = word.strip().toUpperCase(Locale.ROOT);
-      return Arrays.stream(values()).filter(policy -> policy.name().equals(name)).findFirst();
-    }
-  }
+  public static final String FILE = "secured";
 
   private static final Logger LOG = LoggerFactory.getLogger(SecuredFile.class);
 
-  private static final String FILE = "secured";
   private static final int MAX_BYTES = 16;
 
   private SecuredFile() {}
@@ -41,45 +33,58 @@ public final class SecuredFile {
    *
    * @param secured whether this node has AUTH_FILE
    * @param configured takes precedence over the stored policy
+   * @return the mark that the data now has
    */
-  public static void check(DataDirectory directory, boolean secured, Optional<Policy> configured)
+  public static UnsecuredStart check(
+      DataDirectory directory, boolean secured, Optional<UnsecuredStart> configured)
       throws RefusedException, IOException {
-    Policy stored = read(directory);
-    Policy policy = configured.orElse(stored);
+    UnsecuredStart stored = read(directory.storage());
+    UnsecuredStart policy = configured.orElse(stored);
     if (secured) {
-      store(directory, stored, policy == Policy.REFUSE ? Policy.REFUSE : Policy.WARN);
-      return;
+      UnsecuredStart mark = policy.atLeast(UnsecuredStart.WARN);
+      store(directory, stored, mark);
+      return mark;
     }
-    if (stored == Policy.ALLOW || policy == Policy.ALLOW) {
-      store(directory, stored, Policy.ALLOW);
-      return;
+    if (stored == UnsecuredStart.ALLOW || policy == UnsecuredStart.ALLOW) {
+      store(directory, stored, UnsecuredStart.ALLOW);
+      return UnsecuredStart.ALLOW;
     }
     String problem =
         directory.name()
             + " has the data of a secured cluster, but without AUTH_FILE anyone can read and change it;"
             + " restore the security settings, or set UNSECURED_START=allow (with Helm: security.allowUnsecured=true)";
-    if (policy == Policy.REFUSE) {
+    if (policy == UnsecuredStart.REFUSE) {
       throw new RefusedException(problem);
     }
     LOG.warn("DATA_DIR: {}", problem);
+    return stored;
   }
 
-  private static Policy read(DataDirectory directory) throws IOException {
-    if (!directory.storage().list().contains(FILE)) {
-      return Policy.ALLOW;
+  /** The mark of the data in a directory. */
+  public static UnsecuredStart read(StoredFiles storage) throws IOException {
+    if (!storage.list().contains(FILE)) {
+      return UnsecuredStart.ALLOW;
     }
-    var text = StandardCharsets.US_ASCII.decode(directory.storage().read(FILE, MAX_BYTES));
-    return Policy.parse(text.toString()).orElse(Policy.WARN);
+    var text = StandardCharsets.US_ASCII.decode(storage.read(FILE, MAX_BYTES));
+    return UnsecuredStart.parse(text.toString()).orElse(UnsecuredStart.WARN);
+  }
+
+  /** Marks a directory that no node has open. */
+  public static void write(Storage storage, UnsecuredStart mark) throws IOException {
+    DataDirectory.replace(storage, FILE, encode(mark));
+  }
+
+  private static ByteBuffer encode(UnsecuredStart mark) {
+    return StandardCharsets.US_ASCII.encode(mark.name().toLowerCase(Locale.ROOT));
   }
 
   /** A node starts on a full disk, too. */
-  private static void store(DataDirectory directory, Policy stored, Policy policy) {
+  private static void store(DataDirectory directory, UnsecuredStart stored, UnsecuredStart policy) {
     if (policy == stored) {
       return;
     }
     try {
-      directory.store(
-          FILE, StandardCharsets.US_ASCII.encode(policy.name().toLowerCase(Locale.ROOT)));
+      directory.store(FILE, encode(policy));
     } catch (IOException failed) {
       LOG.warn(
           "cannot store in {} whether its data is secured: {}",

@@ -5,6 +5,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.LogSeal;
+import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.recovery.Recovery;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
@@ -61,9 +62,15 @@ public final class OfflineBackup {
             directory + " has not received all data from its leader; use another node's DATA_DIR");
       }
       state.store().setClockOffset(identity.clockOffsetMillis());
-      return new OfflineBackup(
+      SnapshotFile.Head head =
           SnapshotFile.Head.ofBackup(
-              identity.incarnation(), identity.minWriteQuorum(), state.head()),
+              identity.incarnation(),
+              identity.minWriteQuorum(),
+              state.head(),
+              SecuredFile.read(storage));
+      // A restored directory has no membership until its node has joined a cluster.
+      return new OfflineBackup(
+          head.members().isEmpty() ? head.withMembers(Restore.membersOfBackup(directory)) : head,
           state);
     } finally {
       storage.close();

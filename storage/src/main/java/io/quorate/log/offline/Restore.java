@@ -3,15 +3,16 @@ package io.quorate.log.offline;
 import io.quorate.core.data.Mutation;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.FailoverFile;
+import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.DirectoryIdentity;
-import io.quorate.log.storage.FileSystemStorage;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
+import io.quorate.log.storage.UnsecuredStart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -31,49 +32,57 @@ public final class Restore {
    */
   private static final long POSITION = 1;
 
-  /**
-   * Marker that is created first. A directory with this file but no identity is an unfinished
-   * restore.
-   */
-  public static final String ATTEMPT = "restore" + Storage.UNFINISHED;
-
   private Restore() {}
 
   /**
    * Checks the complete snapshot and creates a data directory with its state, a new incarnation and
-   * the same {@code MIN_WRITE_QUORUM}. An interrupted restore leaves no data directory, and can be
-   * repeated in the same directory.
+   * the same {@code MIN_WRITE_QUORUM}. After an interruption, no node starts on the directory, and
+   * the restore can be repeated in it.
    *
    * @param directory empty or missing
    * @return what was restored
    * @throws RefusedException when the directory is not empty or the snapshot is in it, or when the
    *     snapshot is not a standalone file
-   * @throws CorruptionException when the snapshot is damaged; nothing is created in that case
+   * @throws CorruptionException when the snapshot is damaged; nothing is changed in that case
    */
   public static SnapshotFile.Summary run(Path snapshot, Path directory, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
-    SnapshotFile.Summary summary;
-    try (FileChannel in = FileChannel.open(snapshot)) {
-      summary = SnapshotFile.read(snapshot.toString(), in, Snapshots.VERIFY_ONLY);
-    }
-    checkStandalone(snapshot.toString(), summary);
-    checkDirectory(directory);
     if (Files.exists(directory) && snapshot.toRealPath().startsWith(directory.toRealPath())) {
-      throw new RefusedException(snapshot + " is in the directory that is to be made");
+      throw new RefusedException(snapshot + " is in the directory that is to be made; move it out");
     }
-    into(FileSystemStorage.createForOwner(directory), snapshot, newIncarnation);
-    return summary;
+    String name = snapshot.toString();
+    try (FileChannel in = FileChannel.open(snapshot);
+        RestoreTarget target = RestoreTarget.claim(directory)) {
+      try {
+        checkStandalone(name, SnapshotFile.read(name, in, Snapshots.VERIFY_ONLY));
+      } catch (RefusedException | CorruptionException unusable) {
+        target.abandon();
+        throw unusable;
+      }
+      return fromStream(name, in.position(0), target, newIncarnation);
+    }
   }
 
   /**
-   * Like {@link #run}, for a snapshot that can be read only once. If it is damaged, the directory
-   * is left without data.
+   * Like {@link #run}, for a snapshot that can be read only once. If it is damaged, the restore
+   * counts as interrupted, because a pipe whose sender was stopped looks the same.
    */
   public static SnapshotFile.Summary fromStream(
-      String name, ReadableByteChannel snapshot, Path directory, long newIncarnation)
+      String name, ReadableByteChannel snapshot, RestoreTarget target, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
-    checkDirectory(directory);
-    return into(FileSystemStorage.createForOwner(directory), name, snapshot, newIncarnation);
+    Storage storage = target.clear();
+    Written written = writeSnapshot(storage, name, snapshot, newIncarnation);
+    SnapshotFile.Head head = written.summary().head();
+    writeLog(storage, newIncarnation);
+    FailoverFile.write(storage, true); // the default for new clusters
+    if (head.unsecuredStart() != UnsecuredStart.ALLOW) {
+      SecuredFile.write(storage, head.unsecuredStart());
+    }
+    DataDirectory.writeIdentity(
+        storage,
+        new DirectoryIdentity(newIncarnation, head.minWriteQuorum(), 0, 0, written.format()));
+    storage.delete(DataDirectory.UNFINISHED_RESTORE);
+    return written.summary();
   }
 
   /** The members in the backup that a directory was restored from; empty if they are unknown. */
@@ -90,65 +99,17 @@ public final class Restore {
       throws RefusedException {
     if (summary.through() > 0) {
       throw new RefusedException(
-          name + " is part of a data directory, and is incomplete without the log there");
-    }
-  }
-
-  private static void checkDirectory(Path directory) throws RefusedException {
-    if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw new RefusedException(directory + " is not a directory");
+          name
+              + " is part of a data directory, and is incomplete without the log there; save a snapshot with backup --data-dir");
     }
   }
 
   /** Restores a snapshot that was already checked. Closes the storage. */
   public static void into(Storage storage, Path snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
-    try (FileChannel in = FileChannel.open(snapshot)) {
-      into(storage, snapshot.toString(), in, incarnation);
-    }
-  }
-
-  private static SnapshotFile.Summary into(
-      Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
-      throws RefusedException, CorruptionException, IOException {
-    try {
-      checkEmpty(storage); // before the lock leaves a file there
-      if (!storage.lock()) {
-        throw new RefusedException(storage.name() + " is in use by another process");
-      }
-      checkEmpty(storage); // another restore may just have finished
-      begin(storage);
-      Written written = writeSnapshot(storage, name, snapshot, incarnation);
-      SnapshotFile.Summary summary = written.summary();
-      writeLog(storage, incarnation);
-      FailoverFile.write(storage, true); // the default for new clusters
-      DataDirectory.writeIdentity(
-          storage,
-          new DirectoryIdentity(
-              incarnation, summary.head().minWriteQuorum(), 0, 0, written.format()));
-      storage.delete(ATTEMPT);
-      return summary;
-    } finally {
-      storage.close();
-    }
-  }
-
-  private static void checkEmpty(Storage storage) throws RefusedException, IOException {
-    List<String> files = storage.list();
-    boolean wasInterrupted = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
-    String existing = DataDirectory.firstFinished(files);
-    if (!wasInterrupted && existing != null) {
-      throw new RefusedException(storage.name() + " is not empty: it has " + existing);
-    }
-  }
-
-  private static void begin(Storage storage) throws IOException {
-    storage.create(ATTEMPT).close();
-    storage.fsyncDirectory();
-    for (String file : storage.list()) {
-      if (!file.equals(ATTEMPT)) {
-        storage.delete(file);
-      }
+    try (RestoreTarget target = RestoreTarget.claim(storage, List.of());
+        FileChannel in = FileChannel.open(snapshot)) {
+      fromStream(snapshot.toString(), in, target, incarnation);
     }
   }
 
@@ -181,7 +142,6 @@ public final class Restore {
       written = new Written(summary, copy.format);
     } catch (RefusedException | CorruptionException unusable) {
       storage.delete(unfinished);
-      storage.delete(ATTEMPT);
       throw unusable;
     }
     Snapshots.read(storage, unfinished, incarnation, Snapshots.VERIFY_ONLY);

@@ -7,6 +7,7 @@ import io.quorate.core.state.StateHead;
 import io.quorate.log.record.GrowableBuffer;
 import io.quorate.log.record.RecordCodec;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.UnsecuredStart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -48,6 +49,9 @@ import java.util.zip.CRC32C;
  * a key occurs twice, the later entry wins. {@code through} is the position after the last record
  * that an entry may come from. In a standalone file both are 0, and the entries are exactly the
  * state's.
+ *
+ * <p>A standalone file of a secured cluster has its {@link UnsecuredStart} in place of the log
+ * position: -1 to warn, and -2 to refuse. Releases before 1.6 ignore a negative position.
  */
 public final class SnapshotFile {
 
@@ -60,6 +64,9 @@ public final class SnapshotFile {
   static final int CHUNK_HEADER_BYTES = 12;
   static final int TRAILER_BYTES = 24;
 
+  private static final long POSITION_TO_WARN = -1;
+  private static final long POSITION_TO_REFUSE = -2;
+
   private SnapshotFile() {}
 
   /**
@@ -69,12 +76,35 @@ public final class SnapshotFile {
    * @param minWriteQuorum {@code MIN_WRITE_QUORUM} of the cluster
    * @param position the node's log position at this state; 0 in a standalone file
    * @param members the URLs of the cluster that a backup was taken from; empty if unknown
+   * @param unsecuredStart the mark of a secured cluster, which only a standalone file can have
    */
   public record Head(
-      long incarnation, int minWriteQuorum, long position, StateHead state, List<String> members) {
+      long incarnation,
+      int minWriteQuorum,
+      long position,
+      StateHead state,
+      List<String> members,
+      UnsecuredStart unsecuredStart) {
+
+    public Head {
+      if (position != 0 && unsecuredStart != UnsecuredStart.ALLOW) {
+        throw new IllegalArgumentException("a file has either a log position or a mark");
+      }
+    }
+
+    /** A head without the mark of a secured cluster. */
+    public Head(
+        long incarnation,
+        int minWriteQuorum,
+        long position,
+        StateHead state,
+        List<String> members) {
+      this(incarnation, minWriteQuorum, position, state, members, UnsecuredStart.ALLOW);
+    }
 
     /** The head of a standalone file, whose members are only information for the operator. */
-    public static Head ofBackup(long incarnation, int minWriteQuorum, StateHead state) {
+    public static Head ofBackup(
+        long incarnation, int minWriteQuorum, StateHead state, UnsecuredStart unsecuredStart) {
       Membership nodes = state.membership();
       List<String> members =
           nodes == null
@@ -82,7 +112,12 @@ public final class SnapshotFile {
               : nodes.urls().stream()
                   .filter(url -> nodes.find(url) != JointConfig.NO_NODE)
                   .toList();
-      return new Head(incarnation, minWriteQuorum, 0, state.ofBackup(), members);
+      return new Head(incarnation, minWriteQuorum, 0, state.ofBackup(), members, unsecuredStart);
+    }
+
+    /** A copy with these members. */
+    public Head withMembers(List<String> urls) {
+      return new Head(incarnation, minWriteQuorum, position, state, urls, unsecuredStart);
     }
   }
 
@@ -135,7 +170,7 @@ public final class SnapshotFile {
       RecordCodec.write(state, head.state());
       state.bytes(StandardCharsets.UTF_8.encode(String.join(",", head.members())));
       out.i64(MAGIC).i32(FORMAT).i32(state.size());
-      out.i64(head.incarnation()).i32(head.minWriteQuorum()).i64(head.position());
+      out.i64(head.incarnation()).i32(head.minWriteQuorum()).i64(positionField(head));
       out.bytes(state.written());
       crc.update(out.written());
       out.i32((int) crc.getValue());
@@ -196,6 +231,22 @@ public final class SnapshotFile {
     public long entries() {
       return entries;
     }
+  }
+
+  private static long positionField(Head head) {
+    return switch (head.unsecuredStart()) {
+      case ALLOW -> head.position();
+      case WARN -> POSITION_TO_WARN;
+      case REFUSE -> POSITION_TO_REFUSE;
+    };
+  }
+
+  /** The mark in the field of the log position. */
+  static UnsecuredStart markOf(long positionField) {
+    if (positionField >= 0) {
+      return UnsecuredStart.ALLOW;
+    }
+    return positionField == POSITION_TO_WARN ? UnsecuredStart.WARN : UnsecuredStart.REFUSE;
   }
 
   static int chunkChecksum(ByteBuffer chunk) {

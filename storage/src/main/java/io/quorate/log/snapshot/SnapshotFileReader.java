@@ -70,8 +70,14 @@ final class SnapshotFileReader {
         head.membership() == null && state.hasRemaining()
             ? List.of(StandardCharsets.UTF_8.decode(state).toString().split(",", -1))
             : List.of();
+    long position = part.getLong(28);
     return new SnapshotFile.Head(
-        part.getLong(16), part.getInt(24), part.getLong(28), head, members);
+        part.getLong(16),
+        part.getInt(24),
+        Math.max(0, position),
+        head,
+        members,
+        SnapshotFile.markOf(position));
   }
 
   private void chunk(int bytes, SnapshotFile.Visitor visitor)

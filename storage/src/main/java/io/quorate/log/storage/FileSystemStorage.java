@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** A directory of the machine's file system. */
 public final class FileSystemStorage implements Storage {
 
-  private static final String LOCK_FILE = "lock";
+  public static final String LOCK_FILE = "lock";
 
   /**
    * What file systems and desktops put into a directory, besides names that begin with a dot. In
