@@ -35,38 +35,13 @@ public final class Marks {
       loaded = List.of();
     }
     if (loaded.isEmpty()) {
-      loaded = marksOf(file);
+      loaded = of(files.get(file));
       index = 0;
     }
     while (index < loaded.size() && loaded.get(index).version() < version) {
       index++;
     }
     return intervalAt(file, loaded, index);
-  }
-
-  /**
-   * The last mark that was received at or before a time, with the next one. Empty outside the run.
-   * There are several results if the clock has shown that time more than once.
-   *
-   * @param slackMillis for how long after its last mark the run covers a time
-   */
-  public List<Interval> at(long millis, long slackMillis) throws DamagedFileException {
-    List<Interval> found = new ArrayList<>();
-    List<WritesFile> files = run.files();
-    for (int i = 0; i < files.size(); i++) {
-      long until =
-          i + 1 < files.size()
-              ? Math.max(
-                  files.get(i + 1).header().previous().markMillis(),
-                  files.get(i + 1).header().mark().receivedMillis())
-              : run.lastMark().receivedMillis() + slackMillis + 1;
-      if (files.get(i).header().mark().receivedMillis() <= millis && millis < until) {
-        List<Mark> marks = marksOf(i);
-        int later = (int) marks.stream().takeWhile(mark -> mark.receivedMillis() <= millis).count();
-        found.add(intervalAt(i, marks, later));
-      }
-    }
-    return found;
   }
 
   private Interval intervalAt(int fileIndex, List<Mark> marks, int later) {
@@ -78,8 +53,8 @@ public final class Marks {
     return new Interval(before, isLast ? null : run.files().get(fileIndex + 1).header().mark());
   }
 
-  private List<Mark> marksOf(int fileIndex) throws DamagedFileException {
-    WritesFile source = run.files().get(fileIndex);
+  /** The marks of a file, beginning with its header's. */
+  public static List<Mark> of(WritesFile source) throws DamagedFileException {
     List<Mark> marks = new ArrayList<>(List.of(source.header().mark()));
     try (BlockReader blocks = new BlockReader(source)) {
       for (Block block = blocks.next(); block != null; block = blocks.next()) {

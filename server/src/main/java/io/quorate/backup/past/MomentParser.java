@@ -26,7 +26,9 @@ public final class MomentParser {
       "a revision such as 3.1207, an age such as 10m, or a time such as 14:30 or"
           + " 2027-01-01T14:30Z";
 
-  /** {@code quorate events} prints times in this form, in UTC. */
+  /**
+   * {@code quorate events} prints UTC in this form, and applications log their local time in it.
+   */
   private static final Pattern EVENT_TIME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{3}");
 
@@ -77,9 +79,23 @@ public final class MomentParser {
       throw refusal(text.matches("\\d{4}-\\d\\d-\\d\\d") ? "a time with the date" : FORMS);
     }
     try {
-      return time(parts, EVENT_TIME.matcher(text).matches() ? ZoneOffset.UTC : zone(parts));
+      if (EVENT_TIME.matcher(text).matches()) {
+        requireLocalTimeIsUtc(parts);
+      }
+      return time(parts, zone(parts));
     } catch (DateTimeException invalid) {
       throw refusal("a date, time and zone that exist");
+    }
+  }
+
+  private void requireLocalTimeIsUtc(Matcher parts) throws CommandException {
+    ZoneId zone = clock.getZone();
+    LocalDateTime local = date(parts.group("date"), zone).atTime(timeOfDay(parts));
+    if (!zone.getRules().getValidOffsets(local).equals(List.of(ZoneOffset.UTC))) {
+      throw refusal(
+          "a zone after a time in this form: UTC if it is from quorate events, or "
+              + (zone.getId().contains("/") ? zone : zone.getRules().getOffset(local))
+              + " if it is this machine's local time");
     }
   }
 

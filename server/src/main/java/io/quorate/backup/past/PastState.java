@@ -144,8 +144,8 @@ public final class PastState {
     return CommandException.failed(
         "revision "
             + at
-            + " is not among the cluster's confirmed writes; check its epoch, or take a revision"
-            + " that history prints");
+            + " is not among the cluster's confirmed writes; check its epoch"
+            + Target.HISTORY_ADVICE);
   }
 
   private String describe(Target target, Moment moment) throws DamagedFileException {

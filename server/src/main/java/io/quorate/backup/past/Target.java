@@ -6,13 +6,15 @@ import io.quorate.backup.folder.Mark;
 import io.quorate.backup.folder.Marks;
 import io.quorate.backup.folder.RecordedRun;
 import io.quorate.backup.folder.WritesFile;
+import io.quorate.backup.past.TimeSearch.Bounds;
+import io.quorate.backup.past.TimeSearch.Point;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,11 @@ record Target(Run run, Revision revision, String accuracy) {
 
   /** A running backup has no mark yet for the last moments, which are no gap. */
   private static final long SLACK_MILLIS = 2_000;
+
+  /**
+   * The revision of one key's write is no moment for a prefix: it lacks the others' later writes.
+   */
+  static final String HISTORY_ADVICE = "; history --prefix shows the revision before each change";
 
   /** The moments of a run that can be chosen. */
   private record Range(Run run, Revision first) {}
@@ -89,78 +96,92 @@ record Target(Run run, Revision revision, String accuracy) {
           return new Target(run, at, "");
         }
       }
-      throw refusal("revision " + at, (range, first) -> range.first().compareTo(at) <= 0);
+      throw refusal("revision " + at, range -> range.first().compareTo(at) <= 0);
     }
 
     Target find(long millis) throws CommandException, DamagedFileException {
       if (!timeline.hasFolder()) {
-        Range last = ranges.get(ranges.size() - 1);
         throw CommandException.failed(
             "--at: only the folder of backup --follow has times; give a revision from "
                 + ranges.get(0).first()
                 + " to "
-                + last.run().end()
-                + ", as history prints them");
-      }
-      List<Target> found = new ArrayList<>();
-      RecordedRun newest = null;
-      for (Run run : timeline.runs()) {
-        newest = run.recorded() != null ? run.recorded() : newest;
-      }
-      for (Range range : ranges) {
-        RecordedRun recorded = range.run().recorded();
-        if (recorded == null) {
-          continue;
-        }
-        long slackMillis = recorded.equals(newest) ? SLACK_MILLIS : 0;
-        for (Marks.Interval marks : new Marks(recorded).at(millis, slackMillis)) {
-          long version = Objects.requireNonNull(marks.before()).version();
-          Revision revision = recorded.lineageAt(version).revisionAt(version);
-          if (version >= range.first().version()
-              && found.stream().noneMatch(other -> other.revision().equals(revision))) {
-            found.add(new Target(range.run(), revision, accuracy(marks, millis)));
-          }
-        }
+                + ranges.get(ranges.size() - 1).run().end()
+                + HISTORY_ADVICE);
       }
       String time = Times.format(millis, zone);
-      if (found.size() > 1) {
-        throw CommandException.failed(
-            time
-                + " is ambiguous, because the backup's clock was set back; give one of the revisions "
-                + String.join(
-                    ", ", found.stream().map(each -> each.revision().toString()).toList()));
+      Bounds bounds = TimeSearch.find(timeline, millis, System.currentTimeMillis());
+      if (bounds.wrongClock() && !bounds.isOneState()) {
+        throw wrongClock(time, bounds);
       }
-      if (found.isEmpty()) {
-        throw refusal(time, (range, first) -> first != null && first.receivedMillis() <= millis);
+      Point before = bounds.before();
+      Point after = bounds.after();
+      if (before == null
+          || ranges.stream().noneMatch(range -> contains(range, before))
+          || (after != null && !after.run().equals(before.run()))) {
+        throw refusal(time, range -> before != null && beginsBy(range, before));
       }
-      return found.get(0);
+      boolean afterTheEnd = after == null && millis > before.millis() + SLACK_MILLIS;
+      if (afterTheEnd && before.run().end().version() == before.mark().version()) {
+        throw refusal(time, range -> beginsBy(range, before));
+      }
+      Point known = after != null && bounds.isOneState() ? after : before;
+      long unknownMillis = millis - known.mark().sentMillis();
+      if (afterTheEnd || unknownMillis > TimeSearch.TOLERANCE_MILLIS) {
+        throw notRecorded(time, before, after);
+      }
+      String exception =
+          unknownMillis <= 0
+              ? ""
+              : ", except for any writes of the " + Times.span(unknownMillis) + " before that time";
+      return new Target(before.run(), before.revision(), "the state at " + time + exception);
     }
 
-    private String accuracy(Marks.Interval marks, long millis) {
-      Mark before = Objects.requireNonNull(marks.before());
-      Mark after = marks.after();
-      String time = Times.format(millis, zone);
-      if (after != null && after.version() == before.version() && after.sentMillis() >= millis) {
-        return "the state at " + time;
-      }
-      return "the state at "
-          + time
-          + ", except for any writes of the "
-          + Times.span(millis - before.sentMillis())
-          + " before that time";
+    private boolean contains(Range range, Point point) {
+      return range.run().equals(point.run()) && range.first().version() <= point.mark().version();
+    }
+
+    private boolean beginsBy(Range range, Point point) {
+      return contains(range, point)
+          || timeline.runs().indexOf(range.run()) < timeline.runs().indexOf(point.run());
+    }
+
+    private CommandException wrongClock(String time, Bounds bounds) {
+      Point before = bounds.before();
+      Point after = bounds.after();
+      Revision first = ranges.get(0).first();
+      return CommandException.failed(
+          time
+              + " is ambiguous, because the backup's clock was set back or is ahead of this"
+              + " machine's; give a revision from "
+              + (before == null || before.revision().compareTo(first) < 0
+                  ? first
+                  : before.revision())
+              + " to "
+              + (after == null ? timeline.lastRun().end() : after.revision())
+              + HISTORY_ADVICE);
+    }
+
+    private CommandException notRecorded(String time, Point before, @Nullable Point after) {
+      return CommandException.failed(
+          "the revision at "
+              + time
+              + " is unknown, because the backup has no times for that period; the nearest"
+              + " revisions are "
+              + describe(before.revision(), before.mark())
+              + " and "
+              + (after == null ? before.run().end() : describe(after.revision(), after.mark()))
+              + HISTORY_ADVICE);
     }
 
     /**
-     * @param beginsEarlier whether a range, whose first revision has that mark, begins before the
-     *     requested moment
+     * @param beginsEarlier whether a range begins before the requested moment
      */
-    private CommandException refusal(
-        String requested, BiPredicate<Range, @Nullable Mark> beginsEarlier)
+    private CommandException refusal(String requested, Predicate<Range> beginsEarlier)
         throws DamagedFileException {
       Range before = null;
       Range after = null;
       for (Range range : ranges) {
-        if (beginsEarlier.test(range, confirmation(range.run(), range.first().version()))) {
+        if (beginsEarlier.test(range)) {
           before = range;
           after = null;
         } else if (after == null) {
@@ -170,7 +191,10 @@ record Target(Run run, Revision revision, String accuracy) {
       String later = after == null ? "" : describeFirst(after);
       if (before == null) {
         return CommandException.failed(
-            requested + " is before the earliest moment that is known, " + later + problem());
+            requested
+                + " is before the earliest moment that is known, "
+                + later
+                + (timeline.hasBackup() ? problem() : "; add --from with a backup"));
       }
       String earlier = describeEnd(before.run());
       if (after == null) {

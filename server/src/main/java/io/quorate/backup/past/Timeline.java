@@ -126,6 +126,10 @@ public final class Timeline {
     return end == null ? null : end.damage();
   }
 
+  boolean hasBackup() {
+    return end != null;
+  }
+
   /** Whether the backup is a folder, which needs no cluster to be of use. */
   public boolean hasFolder() {
     return runs.stream().anyMatch(run -> run.recorded() != null);
@@ -180,8 +184,8 @@ public final class Timeline {
     if (!sameCluster && !lineage.isRelatedTo(end.lineage())) {
       throw CommandException.failed(
           end.source()
-              + " is a backup of another cluster, or more than 32 leaderships old; check the URL,"
-              + " or copy its keys with export --from and import");
+              + " is a backup of another cluster, or more than 32 leaderships old; check the URL and"
+              + " --from, or read its keys with export --from");
     }
     return lineage.continues(end.lineage(), end.version());
   }

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which state a revision or a time stands for. Times are milliseconds since 1970. */
 final class MomentsTest {
+  private static final long TOMORROW = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+
   private RecordedFolder folder;
 
   @BeforeEach
@@ -60,12 +62,84 @@ final class MomentsTest {
   }
 
   @Test
-  void timeWhileTheBackupWasStoppedSaysHowInexactItIs() throws Exception {
+  void timeWhileTheBackupWasStoppedIsRefusedWithTheNearestRevisions() throws Exception {
     folder.close();
     folder.resume();
     folder.write("a=3");
     folder.mark(900_000);
-    assertThat(folder.atTime(600_000).description()).startsWith("revision 1.4").contains("10 min");
+    assertThatThrownBy(() -> folder.atTime(600_000))
+        .hasMessageContainingAll("no times", "1.4 at 1970-01-01 00:00:13", "1.5 at 1970");
+    assertThatThrownBy(() -> folder.atTime(18_000)).hasMessageContaining("no times");
+    assertThat(folder.atTime(17_000).revision()).hasToString("1.4");
+  }
+
+  @Test
+  void timeWhileTheBackupWasStoppedIsExactIfNothingWasWritten() throws Exception {
+    folder.mark(900_000);
+    assertThat(folder.atTime(600_000).description())
+        .isEqualTo("revision 1.4: the state at 1970-01-01 00:10:00.000 UTC");
+  }
+
+  @Test
+  void clockThatWasAheadSpoilsOnlyTheTimesThatItMissed() throws Exception {
+    folder.mark(TOMORROW);
+    folder.write("a=while the clock is ahead");
+    folder.mark(TOMORROW + 1_000);
+    assertThatThrownBy(() -> folder.atTime(30_000)).hasMessageContainingAll("1.4", "1.5");
+
+    folder.mark(60_000);
+    folder.write("a=after the correction");
+    folder.mark(61_000);
+    assertThat(folder.atTime(11_500).revision()).hasToString("1.2");
+    assertThatThrownBy(() -> folder.atTime(30_000)).hasMessageContainingAll("1.4", "1.5");
+    assertThat(folder.atTime(61_500).revision()).hasToString("1.6");
+    assertThatThrownBy(() -> folder.atTime(70_000)).hasMessageContaining("after the latest");
+  }
+
+  @Test
+  void timeThatOnlyAWrongClockHasShownIsRefused() throws Exception {
+    folder.mark(100_000);
+    folder.mark(101_000);
+    folder.mark(20_000);
+    folder.write("a=after the correction");
+    folder.mark(21_000);
+    for (long millis : new long[] {50_000, 100_500}) {
+      assertThatThrownBy(() -> folder.atTime(millis)).hasMessageContaining("from 1.4 to 1.5");
+    }
+  }
+
+  @Test
+  void wrongClockIsNoticedAcrossAGap() throws Exception {
+    folder.mark(TOMORROW);
+    folder.missWrites();
+    folder.write("a=missed");
+    folder.beginRun(60_000);
+    folder.base(61_000);
+    assertThatThrownBy(() -> folder.atTime(30_000)).hasMessageContaining("in a gap");
+    assertThat(folder.atTime(60_500).revision()).hasToString("1.5");
+    assertThatThrownBy(() -> folder.atTime(70_000)).hasMessageContaining("after the latest");
+  }
+
+  @Test
+  void timeThatAClockMissedWhileItWasBehindIsRefused() throws Exception {
+    folder.mark(1_000);
+    folder.write("a=while the clock is behind");
+    folder.mark(2_000);
+    folder.mark(60_000);
+    folder.mark(61_000);
+    for (long millis : new long[] {1_500, 5_000, 30_000}) {
+      assertThatThrownBy(() -> folder.atTime(millis)).hasMessageContaining("ambiguous");
+    }
+    assertThat(folder.atTime(60_500).revision()).hasToString("1.5");
+  }
+
+  @Test
+  void timeIsRefusedIfTheClockWasAheadFromAnEarlierTimeOn() throws Exception {
+    for (long millis = 14_000; millis <= 40_000; millis += 1_000) {
+      folder.mark(millis);
+    }
+    folder.mark(20_000);
+    assertThatThrownBy(() -> folder.atTime(11_500)).hasMessageContaining("from 1.2 to 1.4");
   }
 
   @Test
@@ -124,7 +198,7 @@ final class MomentsTest {
     folder.writer().addMark(new Mark(5, 10_490, 10_500));
     folder.mark(14_000);
     assertThatThrownBy(() -> folder.atTime(11_500))
-        .hasMessageContainingAll("ambiguous", "1.2, 1.5");
+        .hasMessageContainingAll("ambiguous", "from 1.2 to 1.5");
     assertThat(folder.atTime(10_200).revision()).hasToString("1.1");
     assertThat(folder.atTime(13_500).revision()).hasToString("1.5");
   }

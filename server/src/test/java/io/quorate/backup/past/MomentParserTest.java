@@ -8,6 +8,7 @@ import io.quorate.core.data.Revision;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +43,10 @@ final class MomentParserTest {
         "2027-01-01 14:30 utc | 2027-01-01T14:30:00Z",
         "2027-01-01T14:30:00-0500 | 2027-01-01T19:30:00Z",
         "2027-01-01 14:30 America/New_York | 2027-01-01T19:30:00Z",
-        "2027-01-01 14:30:05.120 | 2027-01-01T14:30:05.120Z",
+        "2027-01-01 14:30:05.120 UTC | 2027-01-01T14:30:05.120Z",
+        "2027-01-01 14:30:05.120 Europe/Berlin | 2027-01-01T13:30:05.120Z",
+        "2027-01-01T14:30:05.120 | 2027-01-01T13:30:05.120Z",
+        "14:30:05.120 | 2027-01-02T13:30:05.120Z",
         "2026-10-25 02:30 +01:00 | 2026-10-25T01:30:00Z"
       })
   void timeOrAgeIsAnInstant(String text, String expected) throws CommandException {
@@ -64,6 +68,7 @@ final class MomentParserTest {
         "1 0m | a revision such as",
         "01/02/2027 14:30 | a revision such as",
         "2027-01-01 | a time with the date",
+        "2027-01-01 14:30:05.120 | UTC if it is from quorate events, or Europe/Berlin",
         "14:30 IST | abbreviations are ambiguous",
         "14:30 Mars/Olympus | that exist",
         "2027-02-30 10:00 | that exist",
@@ -74,6 +79,16 @@ final class MomentParserTest {
       })
   void ambiguousOrImpossibleMomentIsRefused(String text, String remedy) {
     assertThatThrownBy(() -> MomentParser.parse(text, CLOCK)).hasMessageContaining(remedy);
+  }
+
+  @Test
+  void timeOfAnEventNeedsNoZoneWhileLocalTimeIsUtc() throws CommandException {
+    ZoneId london = ZoneId.of("Europe/London");
+    Clock clock = CLOCK.withZone(london);
+    assertThat(MomentParser.parse("2027-01-01 14:30:05.120", clock))
+        .isEqualTo(new Moment.AtTime(Instant.parse("2027-01-01T14:30:05.120Z"), london));
+    assertThatThrownBy(() -> MomentParser.parse("2026-07-01 14:30:05.120", clock))
+        .hasMessageContaining("a zone after");
   }
 
   private static Instant timeOf(String text) throws CommandException {
