@@ -84,6 +84,6 @@ final class DeleteCommand extends WriteCommand {
         .println(
             "to go back: "
                 + ShellWords.command(terminal.program(), "revert", key, options)
-                + "\nfor values that were not written recently, add --from with a backup");
+                + "\nfor values that were not written recently, add --from with a backup, and keep --at");
   }
 }

@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
     description = {
@@ -49,6 +52,8 @@ final class EventsCommand extends InspectCommand {
 
   @Option(names = "--steps", description = "also print the events that each line consists of")
   private boolean steps;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   void report(ReportClient client, Terminal terminal)
@@ -121,20 +126,21 @@ final class EventsCommand extends InspectCommand {
   }
 
   /** Offers the command that undoes the latest delete by prefix. */
-  private static void printWayBack(JsonObject history, Terminal terminal) {
+  private void printWayBack(JsonObject history, Terminal terminal) {
     history.requireObjects("events").stream()
         .filter(event -> event.has("revert_to") && event.has("prefix"))
         .reduce((earlier, later) -> later)
         .ifPresent(latest -> terminal.err().println(wayBack(latest, terminal.program())));
   }
 
-  private static String wayBack(JsonObject delete, String program) {
-    String command =
-        ShellWords.command(
-            program,
-            "revert",
-            delete.requireString("prefix"),
-            List.of("--at", delete.requireString("revert_to")));
+  /** Repeats the options that name the cluster, so that the command cannot go to another one. */
+  private String wayBack(JsonObject delete, String program) {
+    List<String> options =
+        ShellWords.optionsExcept(
+            spec.commandLine().getParseResult(),
+            Set.of("--prefix", "--since", "--limit", "--steps", "--json"));
+    options.addAll(0, List.of("--at", delete.requireString("revert_to")));
+    String command = ShellWords.command(program, "revert", delete.requireString("prefix"), options);
     String goal =
         delete.getBoolean("continued", false)
             ? "to undo only the last pages of the latest delete by prefix: "

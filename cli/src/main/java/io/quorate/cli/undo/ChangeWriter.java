@@ -5,8 +5,6 @@ import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
 import io.quorate.client.RejectedException;
-import io.quorate.client.Revision;
-import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +15,8 @@ final class ChangeWriter {
   private static final int TOO_LARGE = 413;
 
   interface Listener {
-    /** Called before the first write if the changes take several batches, and perhaps again. */
-    void onDivided() throws CommandException, IOException;
-
-    /** These changes were applied atomically, the last one with this revision. */
-    void onWritten(List<Change> batch, Revision last) throws IOException;
+    /** These changes were applied atomically. */
+    void onWritten(List<Change> batch) throws IOException;
 
     void onOmitted(Change change, Outcome reason) throws IOException;
   }
@@ -42,9 +37,8 @@ final class ChangeWriter {
     this.listener = listener;
   }
 
-  void write(List<Change> changes) throws CommandException, IOException {
+  void write(List<Change> changes) throws IOException {
     if (changes.size() > MAX_ITEMS || bytes(changes) > maxBytes) {
-      listener.onDivided();
       maxBytes = Math.min(maxBytes, 256 << 10);
     }
     int from = 0;
@@ -62,7 +56,7 @@ final class ChangeWriter {
   }
 
   /** Leaves out each change whose condition fails, and sends the others again. */
-  private void writeBatch(List<Change> batch) throws CommandException, IOException {
+  private void writeBatch(List<Change> batch) throws IOException {
     while (true) {
       long nowMillis = System.currentTimeMillis();
       for (Change change : batch) {
@@ -77,11 +71,12 @@ final class ChangeWriter {
       List<Operation> writes = batch.stream().map(change -> change.toOperation(nowMillis)).toList();
       try {
         // The largest values fit only without JSON and Base64.
-        Revision last =
-            writes.size() == 1
-                ? client.write(writes.get(0), quorum).revision()
-                : client.batch(writes, quorum).revision();
-        listener.onWritten(batch, last);
+        if (writes.size() == 1) {
+          client.write(writes.get(0), quorum);
+        } else {
+          client.batch(writes, quorum);
+        }
+        listener.onWritten(batch);
         return;
       } catch (ConditionFailedException changed) {
         listener.onOmitted(batch.remove(changed.index()), Outcome.CONFLICT);

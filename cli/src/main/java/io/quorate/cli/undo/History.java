@@ -32,11 +32,35 @@ final class History {
    * @param event put, delete or expire; or absent, if a base lacks a key whose delete is unknown
    * @param earliestMillis the write was confirmed after this time; 0 if that is unknown
    * @param latestMillis the write was confirmed before this time; 0 if that is unknown
+   * @param witnessed whether the timeline has this write, and not only its result in a base
+   * @param before the revision before the write or its batch; null if a revert cannot go there
    */
-  record Row(String event, Mutation write, long earliestMillis, long latestMillis) {}
+  record Row(
+      String event,
+      Mutation write,
+      long earliestMillis,
+      long latestMillis,
+      boolean witnessed,
+      @Nullable Revision before) {
+
+    private static final long EXACT_MILLIS = 2_000;
+
+    static Row ofBase(String event, Mutation write, @Nullable Mark latest) {
+      long latestMillis = latest == null ? 0 : latest.receivedMillis();
+      return new Row(event, write, 0, latestMillis, /* witnessed= */ false, null);
+    }
+
+    /** Whether the two times are known, and close enough to count as one. */
+    boolean hasExactTime() {
+      return earliestMillis != 0
+          && latestMillis != 0
+          && latestMillis - earliestMillis <= EXACT_MILLIS;
+    }
+  }
 
   interface Output {
-    void row(Row row) throws IOException;
+    /** Receives a single row, or those of one batch. */
+    void write(List<Row> rows) throws IOException;
 
     void note(String line) throws IOException;
   }
@@ -99,7 +123,7 @@ final class History {
             entry.version() > start.version() || entry.revision().equals(present.get(entry.key())));
     older.sort(Comparator.comparing(Mutation::revision));
     for (Mutation entry : older) {
-      report(new Row("put", entry, 0, first == null ? 0 : first.receivedMillis()));
+      report(List.of(Row.ofBase("put", entry, first)));
     }
   }
 
@@ -112,7 +136,7 @@ final class History {
         present.keySet().stream().filter(key -> !base.entries().containsKey(key)).sorted().toList();
     for (Key key : gone) {
       var absence = new Mutation(key, null, at.epoch(), at.version());
-      report(new Row("absent", absence, 0, mark == null ? 0 : mark.receivedMillis()));
+      report(List.of(Row.ofBase("absent", absence, mark)));
     }
   }
 
@@ -122,40 +146,59 @@ final class History {
         after,
         through,
         write -> {
+          Revision before = revisionBefore(write.get(0), run);
+          List<Row> rows = new ArrayList<>();
           for (Mutation mutation : write) {
             if (keys.contains(mutation.key())) {
-              report(toRow(mutation, marks));
+              rows.add(toRow(mutation, marks, before));
             }
+          }
+          if (!rows.isEmpty()) {
+            report(rows);
           }
         },
         progress.ofBytes(run.bytesBetween(after.version(), through)));
   }
 
-  private static Row toRow(Mutation write, @Nullable Marks marks) throws DamagedFileException {
-    String deletion = write.attributes().expiry() ? "expire" : "delete";
-    String event = write.isDelete() ? deletion : "put";
-    if (marks == null) {
-      return new Row(event, write, 0, 0);
-    }
-    Marks.Interval interval = marks.around(write.version());
-    Mark before = interval.before();
-    Mark after = interval.after();
-    return new Row(
-        event,
-        write,
-        before == null ? 0 : before.sentMillis(),
-        after == null ? 0 : after.receivedMillis());
+  /** Null before a run's first base, and where the nodes' history begins: no key is known there. */
+  private static @Nullable Revision revisionBefore(Mutation write, Run run) {
+    var before = new Revision(write.epoch(), write.version() - 1);
+    Revision first = run.firstComplete();
+    boolean known =
+        first != null
+            ? first.version() <= before.version()
+            : run.recorded() == null && run.start().version() < before.version();
+    return known ? before : null;
   }
 
-  private void report(Row row) throws IOException {
-    Mutation write = row.write();
-    if (write.isDelete()) {
-      present.remove(write.key());
-    } else {
-      present.put(write.key(), write.revision());
+  private static Row toRow(Mutation write, @Nullable Marks marks, @Nullable Revision before)
+      throws DamagedFileException {
+    String deletion = write.attributes().expiry() ? "expire" : "delete";
+    String event = write.isDelete() ? deletion : "put";
+    Marks.Interval interval =
+        marks == null ? new Marks.Interval(null, null) : marks.around(write.version());
+    Mark earlier = interval.before();
+    Mark later = interval.after();
+    long earliestMillis = earlier == null ? 0 : earlier.sentMillis();
+    long latestMillis = later == null ? 0 : later.receivedMillis();
+    if (later != null && latestMillis < earliestMillis) {
+      // The clock was set back, so either time may be wrong.
+      return new Row(event, write, 0, 0, /* witnessed= */ true, before);
+    }
+    return new Row(event, write, earliestMillis, latestMillis, /* witnessed= */ true, before);
+  }
+
+  private void report(List<Row> rows) throws IOException {
+    for (Row row : rows) {
+      Mutation write = row.write();
+      if (write.isDelete()) {
+        present.remove(write.key());
+      } else {
+        present.put(write.key(), write.revision());
+      }
     }
     foundAny = true;
-    output.row(row);
+    output.write(rows);
   }
 
   private String summary(Timeline timeline) {

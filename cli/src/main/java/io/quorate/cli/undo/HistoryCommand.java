@@ -5,15 +5,13 @@ import io.quorate.backup.cluster.ClusterException;
 import io.quorate.backup.cluster.Selection;
 import io.quorate.backup.folder.DamagedFileException;
 import io.quorate.backup.past.Timeline;
-import io.quorate.backup.past.Times;
-import io.quorate.cli.Formats;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Progress;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.time.ZoneId;
 import picocli.CommandLine.Command;
@@ -24,17 +22,21 @@ import picocli.CommandLine.Parameters;
     description = {
       "Prints each value and delete of a key, oldest first: time, revision, event, key and value,"
           + " with tabs between.",
+      "With --prefix, each delete and each burst of writes is one line, with the revert command for"
+          + " the moment before it.",
       "Says on standard error which writes it cannot know. Needs no cluster if --from is a folder."
     })
 final class HistoryCommand extends PastCommand {
-  /** A wider interval is printed with both its ends. */
-  private static final long EXACT_MILLIS = 2_000;
-
   @Parameters(paramLabel = "KEY", description = "1 to 512 bytes of text")
   private String key = "";
 
   @Option(names = "--prefix", description = "all keys that begin with KEY")
   private boolean prefix;
+
+  @Option(
+      names = "--all-writes",
+      description = "with --prefix: a line for each write, as with --json")
+  private boolean allWrites;
 
   private final ZoneId zone = ZoneId.systemDefault();
 
@@ -64,67 +66,31 @@ final class HistoryCommand extends PastCommand {
   private int print(Timeline timeline, Selection keys, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     try (Progress progress = Progress.on(terminal, "read")) {
-      var output =
-          new History.Output() {
-            @Override
-            public void row(History.Row row) throws IOException {
-              progress.erase();
-              printRow(row, terminal);
-            }
-
-            @Override
-            public void note(String line) throws IOException {
-              progress.erase();
-              PastCommand.note(terminal, line);
-            }
-          };
-      return new History(keys, output, progress, zone).walk(timeline)
-          ? ExitStatus.OK
-          : ExitStatus.NOT_FOUND;
+      OfferedCommands offered = offered(terminal, keys);
+      var detail =
+          prefix && !allWrites && !printsJson()
+              ? HistoryPrinter.Detail.BURSTS
+              : HistoryPrinter.Detail.WRITES;
+      var output = new HistoryPrinter(terminal, printer(terminal), progress, offered, zone, detail);
+      boolean found = new History(keys, output, progress, zone).walk(timeline);
+      if (!prefix && !printsJson()) {
+        adviseOnOneKey(found, output, offered);
+      }
+      return found ? ExitStatus.OK : ExitStatus.NOT_FOUND;
     } catch (DamagedFileException damaged) {
       throw CommandException.failed(damaged.line());
     }
   }
 
-  private void printRow(History.Row row, Terminal terminal) throws IOException {
-    Mutation write = row.write();
-    byte[] value = write.value();
-    String text =
-        String.join(
-            "\t",
-            time(row),
-            write.revision().toString(),
-            row.event(),
-            Formats.visible(write.key().toString()));
-    print(
-        terminal,
-        value == null ? text : text + "\t" + Formats.visible(value),
-        out -> {
-          out.writeStringField("event", row.event());
-          MutationFields.write(out, write);
-          out.writeStringField("revision", write.revision().toString());
-          out.writeNumberField("epoch", write.epoch());
-          out.writeNumberField("version", write.version());
-          if (row.earliestMillis() != 0) {
-            out.writeNumberField("earliest_ms", row.earliestMillis());
-          }
-          if (row.latestMillis() != 0) {
-            out.writeNumberField("latest_ms", row.latestMillis());
-          }
-        });
-  }
-
-  private String time(History.Row row) {
-    String earliest = Times.format(row.earliestMillis(), zone);
-    String latest = Times.format(row.latestMillis(), zone);
-    if (row.latestMillis() == 0) {
-      return row.earliestMillis() == 0 ? "-" : "after " + earliest;
+  /** The revisions of one key are the wrong moments for the other keys of its prefix. */
+  private static void adviseOnOneKey(boolean found, HistoryPrinter output, OfferedCommands offered)
+      throws IOException {
+    Revision before = output.beforeLastDelete();
+    if (!found) {
+      output.note("for the keys that begin with this text, add --prefix");
+    } else if (before != null) {
+      output.note("if other keys were deleted too, run history with their prefix and --prefix");
+      output.note("to bring back only this key: " + offered.preview(before));
     }
-    if (row.earliestMillis() == 0) {
-      return "before " + latest;
-    }
-    return row.latestMillis() - row.earliestMillis() > EXACT_MILLIS
-        ? earliest + " to " + latest
-        : latest;
   }
 }

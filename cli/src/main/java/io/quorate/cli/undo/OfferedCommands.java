@@ -1,5 +1,6 @@
 package io.quorate.cli.undo;
 
+import io.quorate.backup.cluster.Selection;
 import io.quorate.core.data.Revision;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -7,33 +8,47 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.ParseResult;
 
-/** The commands that a revert prints, with the options that the user has given it. */
-record OfferedCommands(String program, String prefix, ParseResult given) {
+/** The reverts that a command prints, with the options that the user has given that command. */
+record OfferedCommands(String program, Selection keys, ParseResult given) {
 
-  private static final Set<String> PER_RUN =
-      Set.of("--at", "--unchanged-since", "--undo", "--yes", "--json");
+  private static final Set<String> NEVER_REPEATED =
+      Set.of(
+          "--at",
+          "--unchanged-since",
+          "--undo",
+          "--yes",
+          "--json",
+          "--prefix",
+          "--all-writes",
+          "--exact",
+          "--all-keys");
+
+  /** Shows what going back to this revision would change. */
+  String preview(Revision at) {
+    return revert(Set.of(), "--at", at.toString());
+  }
 
   /** Applies a preview that has seen the writes through this revision. */
   String apply(Revision at, Revision seen) {
-    return revert(Set.of(), "--at", at.toString(), "--unchanged-since", seen.toString());
-  }
-
-  /** Undoes one batch. The keys that differ across a batch are exactly its own. */
-  String undo(Revision before, Revision last) {
-    return revert(
-        Set.of("--only-missing"), "--at", before.toString(), "--unchanged-since", last.toString());
+    return revert(Set.of(), "--at", at.toString(), "--unchanged-since", seen.toString(), "--yes");
   }
 
   String undo(Path file) {
-    return revert(Set.of("--from", "--only-missing", "--expiring"), "--undo", file.toString());
+    return revert(
+        Set.of("--from", "--only-missing", "--expiring"), "--undo", file.toString(), "--yes");
   }
 
   private String revert(Set<String> without, String... added) {
-    Set<String> omitted = new HashSet<>(PER_RUN);
+    Set<String> omitted = new HashSet<>(NEVER_REPEATED);
     omitted.addAll(without);
     List<String> options = ShellWords.optionsExcept(given, omitted);
+    String prefix = keys.prefix().toString();
+    if (keys.exact()) {
+      options.add("--exact");
+    } else if (prefix.isEmpty()) {
+      options.add("--all-keys");
+    }
     options.addAll(List.of(added));
-    options.add("--yes");
     return ShellWords.command(program, "revert", prefix, options);
   }
 }

@@ -33,9 +33,8 @@ enum Outcome {
     return reason;
   }
 
-  /** Whether each such key gets a line, and is not only counted. */
-  boolean isListed() {
-    return compareTo(UNKNOWN) <= 0;
+  boolean isSkip() {
+    return compareTo(SKIPPED_LEASED) >= 0;
   }
 
   String action() {

@@ -1,6 +1,7 @@
 package io.quorate.cli.undo;
 
 import io.quorate.backup.cluster.Cluster;
+import io.quorate.backup.cluster.Selection;
 import io.quorate.backup.past.Timeline;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
@@ -8,7 +9,9 @@ import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command that reads the past from a backup, from the nodes, or from both. */
 abstract class PastCommand extends ClientCommand {
@@ -19,6 +22,8 @@ abstract class PastCommand extends ClientCommand {
           "the folder of backup --follow, or a backup file (default: only the writes that the"
               + " nodes still have)")
   private @Nullable Path from;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   final boolean hasBackup() {
     return from != null;
@@ -32,8 +37,12 @@ abstract class PastCommand extends ClientCommand {
     return new Cluster(cluster.urls(terminal), credentials(terminal), timeout());
   }
 
-  final void print(Terminal terminal, String text, Terminal.Fields fields) throws IOException {
-    json.print(terminal, text, fields.inAscii());
+  final LinePrinter printer(Terminal terminal) {
+    return (text, fields) -> json.print(terminal, text, fields.inAscii());
+  }
+
+  final OfferedCommands offered(Terminal terminal, Selection keys) {
+    return new OfferedCommands(terminal.program(), keys, spec.commandLine().getParseResult());
   }
 
   /** Prints a line on standard error, in its place among those on standard output. */

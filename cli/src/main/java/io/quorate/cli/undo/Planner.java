@@ -8,7 +8,6 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,24 +19,33 @@ final class Planner {
   enum Flag {
     /** Only keys that are absent now are written. */
     ONLY_MISSING,
-    /** Values with a time to live are brought back. */
+    /** Keys with a time to live are reverted too, unless they are known as locks or leases. */
     EXPIRING
   }
 
   private final PastState past;
   private final Set<Flag> flags;
+  private final Leases leases;
   private final RevertReport report;
   private final @Nullable UndoFile undo;
   private final List<Change> changes = new ArrayList<>();
   private final long nowMillis = System.currentTimeMillis();
 
+  private boolean needsExpiring;
+
   /**
    * @param report gets the keys that are left as they are, although they differ or may differ
    * @param undo gets each change; null for a preview
    */
-  Planner(PastState past, Set<Flag> flags, RevertReport report, @Nullable UndoFile undo) {
+  Planner(
+      PastState past,
+      Set<Flag> flags,
+      Leases leases,
+      RevertReport report,
+      @Nullable UndoFile undo) {
     this.past = past;
     this.flags = flags;
+    this.leases = leases;
     this.report = report;
     this.undo = undo;
   }
@@ -54,6 +62,11 @@ final class Planner {
     return changes;
   }
 
+  /** Whether the plan leaves a value only because {@link Flag#EXPIRING} is not set. */
+  boolean needsExpiring() {
+    return needsExpiring;
+  }
+
   private void compare(Key key, @Nullable KeyValue current) throws CommandException, IOException {
     if (current != null && flags.contains(Flag.ONLY_MISSING)) {
       return;
@@ -61,8 +74,7 @@ final class Planner {
     Mutation known = past.entries().get(key);
     if (known == null && !past.isComplete()) {
       if (current == null || current.revision().version() > past.revision().version()) {
-        Outcome skip = skipReason(key, Attributes.NONE, current);
-        report.add(key, skip == null ? Outcome.UNKNOWN : skip);
+        report.leave(key, Outcome.UNKNOWN);
       }
       return;
     }
@@ -71,31 +83,30 @@ final class Planner {
       return;
     }
     Outcome skip = skipReason(key, target == null ? Attributes.NONE : target.attributes(), current);
-    if (skip != null) {
-      report.add(key, skip);
-      return;
-    }
-    // The target's key is in memory already.
-    var change =
-        new Change(
-            target == null ? key : target.key(),
-            target,
-            current == null ? null : current.revision());
-    changes.add(change);
-    if (undo != null) {
-      undo.add(change, current);
+    if (skip == null) {
+      var change = Change.of(key, target, current);
+      changes.add(change);
+      if (undo != null) {
+        undo.add(change, current);
+      }
+    } else if (isRequested(key, target, current)) {
+      report.leave(key, skip);
+      needsExpiring |= skip == Outcome.SKIPPED_EXPIRING && !flags.contains(Flag.EXPIRING);
+    } else {
+      report.skip(skip);
     }
   }
 
-  /** Expiry times are not compared: each node reports them by its own clock. */
-  private static boolean isSame(@Nullable Mutation target, @Nullable KeyValue current) {
-    if (target == null || current == null) {
-      return target == null && current == null;
+  /** A renewal is a difference only on request, and only while the earlier time has not passed. */
+  private boolean isSame(@Nullable Mutation target, @Nullable KeyValue current) {
+    if (!Change.isSameValue(target, current)) {
+      return false;
     }
-    Attributes then = target.attributes();
-    return Arrays.equals(target.value(), current.value())
-        && (then.expiresAtMillis() != 0) == current.expiresAt().isPresent()
-        && (then.lease() != null) == current.lease().isPresent();
+    if (target == null || hasExpired(target.attributes())) {
+      return true;
+    }
+    long extensionMillis = Change.extensionMillis(target, current);
+    return flags.contains(Flag.EXPIRING) ? extensionMillis == 0 : extensionMillis >= 0;
   }
 
   /**
@@ -106,16 +117,35 @@ final class Planner {
     if (then.lease() != null || (current != null && current.lease().isPresent())) {
       return Outcome.SKIPPED_LEASED;
     }
-    if (current != null && current.expiresAt().isPresent()) {
+    boolean expiring = flags.contains(Flag.EXPIRING);
+    if (current != null && current.expiresAt().isPresent() && !expiring) {
       return Outcome.SKIPPED_EXPIRING;
     }
-    if (then.expiresAtMillis() == 0) {
-      return null;
-    }
-    if (then.expiresAtMillis() <= nowMillis) {
+    if (hasExpired(then)) {
       return Outcome.SKIPPED_EXPIRED;
     }
-    boolean plain = then.graceMillis() == 0 && !past.isKnownLease(key);
-    return plain && flags.contains(Flag.EXPIRING) ? null : Outcome.SKIPPED_EXPIRING;
+    if (then.expiresAtMillis() != 0 && (!expiring || wasLockOrLease(key, then))) {
+      return Outcome.SKIPPED_EXPIRING;
+    }
+    return current != null && leases.includes(current) ? Outcome.SKIPPED_LEASED : null;
+  }
+
+  /** Whether the revert is incomplete without this key, which differs and is skipped. */
+  private boolean isRequested(Key key, @Nullable Mutation target, @Nullable KeyValue current) {
+    boolean wouldExist = target != null && !hasExpired(target.attributes());
+    if (flags.contains(Flag.EXPIRING)) {
+      return wouldExist || current != null;
+    }
+    return target != null && wouldExist && !wasLockOrLease(key, target.attributes());
+  }
+
+  private boolean hasExpired(Attributes then) {
+    return then.expiresAtMillis() != 0 && then.expiresAtMillis() <= nowMillis;
+  }
+
+  private boolean wasLockOrLease(Key key, Attributes then) {
+    return then.lease() != null
+        || then.graceMillis() != 0
+        || (then.expiresAtMillis() != 0 && past.isKnownLease(key));
   }
 }

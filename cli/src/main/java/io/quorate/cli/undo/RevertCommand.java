@@ -21,21 +21,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
     description = {
       "Puts keys back as they were at an earlier moment.",
       "Without --yes, only shows what would change. Leaves locks, leases and their keys alone."
+          + " Saves the values that it replaces in TMPDIR."
           + " Exit status with --yes: 4 if a key has changed meanwhile, 3 if a key's earlier state"
-          + " is unknown, 5 if the revert has stopped midway and can be run again."
+          + " is unknown or was not brought back, 5 if the revert has stopped midway and can be run"
+          + " again."
     })
 final class RevertCommand extends PastCommand {
   @Parameters(paramLabel = "PREFIX", description = "what the keys begin with")
@@ -62,7 +63,7 @@ final class RevertCommand extends PastCommand {
   @Option(
       names = "--expiring",
       description =
-          "also bring back values whose time to live has not passed. Only for a prefix without"
+          "also create, overwrite and delete keys with a time to live. Only for a prefix without"
               + " locks and leases")
   private boolean expiring;
 
@@ -79,10 +80,6 @@ final class RevertCommand extends PastCommand {
   private @Nullable Path undo;
 
   @Mixin private WriteQuorumOptions quorum = new WriteQuorumOptions();
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  /** The undo file, once it is saved. */
-  private @Nullable Path saved;
 
   /** Writes are applied before their lines are printed. */
   @Override
@@ -102,8 +99,8 @@ final class RevertCommand extends PastCommand {
               terminal,
               keys,
               progress,
-              new RevertReport((text, fields) -> print(terminal, text, fields), progress),
-              new OfferedCommands(terminal.program(), prefix, spec.commandLine().getParseResult()));
+              new RevertReport(printer(terminal), progress),
+              offered(terminal, keys));
       return undo == null ? revert(steps, nodes) : undo(steps, undo);
     } catch (ClusterException failed) {
       throw failed.toCommandException();
@@ -126,59 +123,43 @@ final class RevertCommand extends PastCommand {
     PastState past = PastState.loadKnown(timeline, moment, steps.keys(), steps.progress());
     steps.note("reverting to " + past.description());
     Run now = timeline.lastRun();
-    var file = new UndoFile(steps.terminal().temporaryDirectory());
-    try {
+    try (var file = new UndoFile(steps.terminal().temporaryDirectory())) {
       Set<Key> writtenSince =
           past.isComplete() ? Set.of() : steps.writtenAfter(past.revision(), now);
-      List<Change> changes =
-          new Planner(past, flags(), steps.report(), yes ? file : null)
-              .plan(steps.merge(), writtenSince);
+      var planner = new Planner(past, flags(), steps.leases(), steps.report(), yes ? file : null);
+      List<Change> changes = planner.plan(steps.merge(), writtenSince);
       if (previewed != null) {
         // Read after the listing, so that the writes during this command are found too.
         Run latest = openBackup().continuedBy(nodes, steps.keys()).lastRun();
         changes = steps.withoutConflicts(changes, previewed, latest);
       }
-      if (steps.report().count(Outcome.UNKNOWN) > 0) {
-        steps.note(
-            "the nodes have only the writes after "
-                + past.run().start()
-                + "; for the unknown keys, go back to the moment of a backup with --from");
-      }
+      adviseOnLeftKeys(steps, past, planner);
+      Revision to = past.revision();
       if (!yes) {
-        return steps.preview(
-            changes, past.revision(), steps.offered().apply(past.revision(), now.end()));
+        return steps.preview(changes, to, steps.offered().apply(to, now.end()));
       }
-      // A later revert can undo this one only if it knows the present values, and may remove the
-      // new ones.
-      if (!changes.isEmpty()
-          && (expiring || (now.firstComplete() == null && !now.equals(past.run())))) {
-        save(file, steps);
-      }
-      return apply(steps, changes, past.revision(), file);
-    } finally {
-      if (saved == null) {
-        file.discard();
-      }
+      // A second run must not overwrite what others write in between.
+      String again = steps.offered().apply(to, Objects.requireNonNullElse(previewed, now.end()));
+      return steps.apply(changes, file, quorum.get(), to, again);
     }
   }
 
-  private int apply(RevertSteps steps, List<Change> changes, Revision to, UndoFile file)
-      throws CommandException, IOException {
-    // Between two batches, others can write. Only a file tells their keys from the revert's.
-    var applied =
-        new Applied(steps.report(), steps.progress(), changes.size(), () -> save(file, steps));
-    steps.write(changes, quorum.get(), applied, " with --at " + to);
-    OfferedCommands offered = steps.offered();
-    return steps.finish(
-        to, saved == null ? offered.undo(applied.before(), applied.last()) : offered.undo(saved));
-  }
-
-  /** Names the way back before the first write, because the command may not reach its end. */
-  private void save(UndoFile file, RevertSteps steps) throws CommandException, IOException {
-    if (saved == null) {
-      Path path = file.save();
-      saved = path;
-      steps.note("saved what the revert replaces, for: " + steps.offered().undo(path));
+  /** Never suggests an older moment for the whole prefix, which would lose the newer values. */
+  private void adviseOnLeftKeys(RevertSteps steps, PastState past, Planner planner)
+      throws IOException {
+    if (steps.report().count(Outcome.UNKNOWN) > 0) {
+      steps.note(
+          "the nodes have only the writes after "
+              + past.run().start()
+              + (hasBackup()
+                  ? ", and the backup ends before those"
+                  : "; for the unknown keys, keep --at and add --from with a backup")
+              + "; an older backup can supply one key at a time: revert KEY --exact --from BACKUP");
+    }
+    if (planner.needsExpiring()) {
+      steps.note(
+          "some keys are left because of a time to live; if the prefix has no locks or leases, add"
+              + " --expiring and see the preview");
     }
   }
 
@@ -188,18 +169,21 @@ final class RevertCommand extends PastCommand {
           "--undo excludes --at, --from, --unchanged-since, --only-missing and --expiring; leave"
               + " them out");
     }
-    List<Change> changes =
-        UndoPlanner.plan(UndoFile.read(file), steps.keys(), steps.merge(), steps.report());
-    if (!yes) {
-      return steps.preview(changes, null, steps.offered().undo(file));
+    List<UndoFile.Entry> saved = UndoFile.read(file);
+    String command = steps.offered().undo(file);
+    try (var redo = new UndoFile(steps.terminal().temporaryDirectory())) {
+      List<Change> changes = UndoPlanner.plan(saved, steps, yes ? redo : null);
+      return yes
+          ? steps.apply(changes, redo, quorum.get(), null, command)
+          : steps.preview(changes, null, command);
     }
-    var applied = new Applied(steps.report(), steps.progress(), changes.size(), () -> {});
-    steps.write(changes, quorum.get(), applied, "");
-    return steps.finish(null, "");
   }
 
   private Selection selection() throws CommandException {
-    if (prefix.isEmpty() && (exact || !allKeys)) {
+    if (prefix.isEmpty() && exact) {
+      throw CommandException.badUsage("PREFIX is empty; with --exact, name one key");
+    }
+    if (prefix.isEmpty() && !allKeys) {
       throw CommandException.badUsage(
           "PREFIX is empty; name the keys, or give --all-keys to revert the whole store");
     }

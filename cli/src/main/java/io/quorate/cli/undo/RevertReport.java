@@ -3,7 +3,6 @@ package io.quorate.cli.undo;
 import io.quorate.cli.Formats;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Progress;
-import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
@@ -18,15 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class RevertReport {
   private static final int EXCERPT_CHARS = 60;
 
-  interface Printer {
-    void print(String text, Terminal.Fields fields) throws IOException;
-  }
-
-  private final Printer printer;
+  private final LinePrinter printer;
   private final Progress progress;
   private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
 
-  RevertReport(Printer printer, Progress progress) {
+  /** The keys that the revert should have changed, and has not. */
+  private long left;
+
+  RevertReport(LinePrinter printer, Progress progress) {
     this.printer = printer;
     this.progress = progress;
   }
@@ -35,15 +33,31 @@ final class RevertReport {
     add(change.key(), change.outcome(), change.target());
   }
 
-  void add(Key key, Outcome outcome) throws IOException {
-    add(key, outcome, null);
+  /** Counts a key that the revert is not meant to change, such as a lock. */
+  void skip(Outcome reason) {
+    counts.merge(reason, 1L, Long::sum);
+  }
+
+  /** Reports a key that the revert should change, and does not. */
+  void leave(Key key, Outcome reason) throws IOException {
+    left++;
+    if (!reason.isSkip()) {
+      add(key, reason, null);
+      return;
+    }
+    skip(reason);
+    progress.erase();
+    printer.print(
+        "left\t" + Formats.visible(key.toString()) + "\ta key " + reason.reason(),
+        out -> {
+          out.writeStringField("action", "left");
+          out.writeStringField("key", key.toString());
+          out.writeStringField("reason", reason.field());
+        });
   }
 
   private void add(Key key, Outcome outcome, @Nullable Mutation target) throws IOException {
     counts.merge(outcome, 1L, Long::sum);
-    if (!outcome.isListed()) {
-      return;
-    }
     byte[] value = target == null ? null : target.value();
     progress.erase();
     printer.print(
@@ -91,6 +105,7 @@ final class RevertReport {
           for (Outcome outcome : Outcome.values()) {
             out.writeNumberField(outcome.field(), count(outcome));
           }
+          out.writeNumberField("left", left);
           out.writeStringField("command", offered);
         });
   }
@@ -108,7 +123,7 @@ final class RevertReport {
     if (count(Outcome.CONFLICT) > 0) {
       return ExitStatus.CONDITION_FAILED;
     }
-    return count(Outcome.UNKNOWN) > 0 ? ExitStatus.NOT_FOUND : ExitStatus.OK;
+    return left > 0 ? ExitStatus.NOT_FOUND : ExitStatus.OK;
   }
 
   private String summary(boolean applied) {
@@ -128,6 +143,12 @@ final class RevertReport {
             text.add((applied ? "skipped " : "would skip ") + keys(count) + " " + outcome.reason());
           }
         });
+    if (left > 0) {
+      text.add(
+          (applied ? "incomplete: left " : "would be incomplete: leaves ")
+              + keys(left)
+              + " unreverted");
+    }
     return text.toString();
   }
 

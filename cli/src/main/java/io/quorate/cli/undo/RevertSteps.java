@@ -40,6 +40,10 @@ record RevertSteps(
     return new KeyMerge(present, progress);
   }
 
+  Leases leases() {
+    return new Leases(client, keys.prefix().toString());
+  }
+
   /** The keys with a write after this revision. Only the writes show a key that is absent now. */
   Set<Key> writtenAfter(Revision after, Run now)
       throws CommandException, DamagedFileException, IOException, InterruptedException {
@@ -77,7 +81,7 @@ record RevertSteps(
       var current = change.current();
       if (written.contains(change.key())
           || (current != null && current.version() > previewed.version())) {
-        report.add(change.key(), Outcome.CONFLICT);
+        report.leave(change.key(), Outcome.CONFLICT);
       } else {
         unchanged.add(change);
       }
@@ -94,30 +98,42 @@ record RevertSteps(
   }
 
   /**
-   * @param again what a second run needs to continue this one
+   * Saves what the changes replace, and then writes them.
+   *
+   * @param to the revision that the keys go back to; null for an undo file
+   * @param again the command that continues this one
    */
-  void write(List<Change> changes, Quorum quorum, Applied applied, String again)
+  int apply(List<Change> changes, UndoFile file, Quorum quorum, @Nullable Revision to, String again)
+      throws CommandException, IOException {
+    String undo = "";
+    if (!changes.isEmpty()) {
+      undo = offered.undo(file.save());
+      // Named before the first write, because the command may not reach its end.
+      note("saved what the revert replaces, for: " + undo);
+      write(changes, quorum, again);
+    }
+    report.finish(/* applied= */ true, to, undo);
+    return report.status();
+  }
+
+  private void write(List<Change> changes, Quorum quorum, String again)
       throws CommandException, IOException {
     try {
-      new ChangeWriter(client, quorum, applied).write(changes);
+      new ChangeWriter(client, quorum, new WriteReporter(report, progress, changes.size()))
+          .write(changes);
     } catch (QuorateException failed) {
       if (report.changes() == 0 && ExitStatus.of(failed) != ExitStatus.UNKNOWN_OUTCOME) {
         throw failed;
       }
       throw CommandException.of(
           ExitStatus.UNKNOWN_OUTCOME,
-          "the revert has stopped midway; run it again"
-              + again
-              + ": "
+          "the revert has stopped midway: "
               + failed.getMessage()
-              + Advice.on(failed),
+              + Advice.on(failed)
+              + "; to finish it: "
+              + again,
           failed);
     }
-  }
-
-  int finish(@Nullable Revision to, String undo) throws IOException {
-    report.finish(/* applied= */ true, to, undo);
-    return report.status();
   }
 
   void note(String line) throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.KeyValue;
 import io.quorate.client.http.JsonObject;
 import io.quorate.command.CommandException;
+import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.log.storage.FileFailure;
@@ -25,17 +26,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a revert replaces, for {@code revert --undo}. The file is created only if it is needed, and
- * only its owner can read it. It has a line for each key, in their order, and then their number:
+ * What a revert replaces, for {@code revert --undo}. Only its owner can read the file. It has a
+ * line for each key, in their order, and then their number:
  *
  * <pre>
- * {"key":"a","replaced":"BASE64","written":"SHA-256","expires":true}
+ * {"key":"a","replaced":"BASE64","replaced_expires_at_ms":1,"written":"SHA-256","expires":true}
  * {"keys":1}
  * </pre>
  *
- * The field {@code replaced} or {@code written} is missing for an absent key.
+ * The field {@code replaced} or {@code written} is missing for an absent key, and {@code
+ * replaced_expires_at_ms} for a value without a time to live.
  */
-final class UndoFile {
+final class UndoFile implements AutoCloseable {
   private static final JsonFactory JSON = new JsonFactory();
   private static final int BUFFER_BYTES = 2 << 20;
 
@@ -52,9 +54,10 @@ final class UndoFile {
   private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
   private @Nullable Path path;
   private long keys;
+  private boolean saved;
 
   UndoFile(Path directory) {
-    this.directory = directory;
+    this.directory = directory.toAbsolutePath();
   }
 
   /** Adds a change, whose key follows all earlier ones. */
@@ -65,6 +68,9 @@ final class UndoFile {
       out.writeStringField("key", change.key().toString());
       if (replaced != null) {
         out.writeBinaryField("replaced", replaced.value());
+        if (replaced.expiresAt().isPresent()) {
+          out.writeNumberField("replaced_expires_at_ms", replaced.expiresAt().get().toEpochMilli());
+        }
       }
       if (written != null) {
         out.writeStringField("written", digest(written));
@@ -82,7 +88,9 @@ final class UndoFile {
   /** Completes and fsyncs the file. */
   Path save() throws CommandException {
     buffer.writeBytes(("{\"keys\":" + keys + "}\n").getBytes(StandardCharsets.UTF_8));
-    return flush(/* last= */ true);
+    Path file = flush(/* last= */ true);
+    saved = true;
+    return file;
   }
 
   private Path flush(boolean last) throws CommandException {
@@ -103,9 +111,10 @@ final class UndoFile {
     }
   }
 
-  /** Deletes what was written of a file that is not needed after all. */
-  void discard() throws IOException {
-    if (path != null) {
+  /** Deletes what was written of a file that was not saved. */
+  @Override
+  public void close() throws IOException {
+    if (path != null && !saved) {
       Files.deleteIfExists(path);
     }
   }
@@ -134,9 +143,12 @@ final class UndoFile {
 
   private static Entry toEntry(Key key, JsonObject fields) {
     String replaced = fields.getString("replaced");
+    Attributes lifetime = Attributes.expiring(0, fields.getLong("replaced_expires_at_ms", 0));
     return new Entry(
         key,
-        replaced == null ? null : new Mutation(key, Base64.getDecoder().decode(replaced), 0, 0),
+        replaced == null
+            ? null
+            : new Mutation(key, Base64.getDecoder().decode(replaced), 0, 0, lifetime),
         fields.getString("written", ""),
         fields.getBoolean("expires", false));
   }

@@ -1,13 +1,11 @@
 package io.quorate.cli.undo;
 
-import io.quorate.backup.cluster.Selection;
 import io.quorate.client.KeyValue;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,37 +18,46 @@ import org.jspecify.annotations.Nullable;
 final class UndoPlanner {
   private UndoPlanner() {}
 
-  static List<Change> plan(
-      List<UndoFile.Entry> saved, Selection keys, KeyMerge merge, RevertReport report)
+  /**
+   * @param undo gets each change; null for a preview
+   */
+  static List<Change> plan(List<UndoFile.Entry> saved, RevertSteps steps, @Nullable UndoFile undo)
       throws CommandException, IOException {
     Map<Key, UndoFile.Entry> entries = new TreeMap<>();
     saved.stream()
-        .filter(entry -> keys.contains(entry.key()))
+        .filter(entry -> steps.keys().contains(entry.key()))
         .forEach(entry -> entries.put(entry.key(), entry));
+    if (entries.isEmpty() && !saved.isEmpty()) {
+      throw CommandException.badUsage(
+          "--undo: the file has no key with this PREFIX; give the prefix of the revert that saved it");
+    }
     List<Change> changes = new ArrayList<>();
-    merge.walk(
-        List.copyOf(entries.keySet()),
-        (key, current) -> {
-          UndoFile.Entry entry = entries.get(key);
-          if (entry == null || isSame(entry.replaced(), current)) {
-            return;
-          }
-          if (hasWhatWasWritten(entry, current)) {
-            changes.add(
-                new Change(key, entry.replaced(), current == null ? null : current.revision()));
-          } else {
-            report.add(key, Outcome.CONFLICT);
-          }
-        });
+    Leases leases = steps.leases();
+    steps
+        .merge()
+        .walk(
+            List.copyOf(entries.keySet()),
+            (key, current) -> {
+              UndoFile.Entry entry = entries.get(key);
+              if (entry == null || isSame(entry.replaced(), current)) {
+                return;
+              }
+              if (!hasWhatWasWritten(entry, current)
+                  || (current != null && leases.includes(current))) {
+                steps.report().leave(key, Outcome.CONFLICT);
+                return;
+              }
+              var change = Change.of(key, entry.replaced(), current);
+              changes.add(change);
+              if (undo != null) {
+                undo.add(change, current);
+              }
+            });
     return changes;
   }
 
-  /** A revert replaces no value that expires. */
   private static boolean isSame(@Nullable Mutation replaced, @Nullable KeyValue current) {
-    if (replaced == null || current == null) {
-      return replaced == null && current == null;
-    }
-    return Arrays.equals(replaced.value(), current.value()) && current.expiresAt().isEmpty();
+    return Change.isSameValue(replaced, current) && Change.extensionMillis(replaced, current) == 0;
   }
 
   private static boolean hasWhatWasWritten(UndoFile.Entry entry, @Nullable KeyValue current) {

@@ -14,6 +14,7 @@ import io.quorate.core.data.Mutation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -121,6 +122,119 @@ final class RevertTest {
 
     assertThat(run.out()).contains("\"skipped_leased\":2", "\"skipped_expiring\":3");
     assertThat(store.values("c/")).isEqualTo(Map.of("c/held", "now", "c/plain", "now"));
+    assertThat(run.status()).isEqualTo(ExitStatus.NOT_FOUND);
+    assertThat(run.out())
+        .contains(
+            "{\"action\":\"left\",\"key\":\"c/lock\",\"reason\":\"skipped_expiring\"}",
+            "{\"action\":\"left\",\"key\":\"c/plain\",\"reason\":\"skipped_leased\"}",
+            "\"left\":2");
+  }
+
+  @Test
+  void lockThatWasRenewedOrTakenSinceIsNoFailure() {
+    client.write(Operation.put("c/renewed", "holder").ttl(HOUR));
+    String good = store.put("c/plain", "good");
+    store.put("c/plain", "bad");
+    client.write(Operation.renew("c/renewed", HOUR.multipliedBy(2)));
+    client.write(Operation.put("c/taken", "holder").ttl(HOUR));
+
+    Run run = store.run("revert", "c/", "--at", good, "--yes", "--json");
+
+    assertThat(run.status()).isZero();
+    assertThat(run.out()).contains("\"left\":0");
+    assertThat(store.values("c/"))
+        .isEqualTo(Map.of("c/plain", "good", "c/renewed", "holder", "c/taken", "holder"));
+  }
+
+  @Test
+  void overwrittenExpiringValuesAreReportedAndThenRevertedAndUndoneWithTheirTimes() {
+    Duration day = Duration.ofDays(1);
+    client.write(Operation.put("c/cart", "good").ttl(day));
+    client.write(Operation.put("c/shortened", "good").ttl(day));
+    String good = store.put("c/template", "good");
+    List.of("c/cart", "c/template", "c/new")
+        .forEach(key -> client.write(Operation.put(key, "bad").ttl(HOUR)));
+    client.write(Operation.renew("c/shortened", HOUR));
+    Map<String, String> broken = store.values("c/");
+
+    Run plain = store.run("revert", "c/", "--at", good, "--yes");
+    assertThat(plain.status()).isEqualTo(ExitStatus.NOT_FOUND);
+    assertThat(plain.out()).contains("left\tc/cart", "left\tc/shortened", "left\tc/template");
+    assertThat(plain.err()).contains("add --expiring");
+    assertThat(store.values("c/")).isEqualTo(broken);
+
+    Run applied = store.previewAndApply("revert", "c/", "--at", good, "--expiring");
+    assertThat(applied.status()).isZero();
+    assertThat(store.values("c/"))
+        .isEqualTo(Map.of("c/cart", "good", "c/shortened", "good", "c/template", "good"));
+    assertThat(hoursToLive("c/")).containsExactly(24L, 24L, 0L);
+
+    store.forgetHistory();
+    assertThat(store.run(applied.offered()).status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(broken);
+    assertThat(hoursToLive("c/")).containsExactly(1L, 1L, 1L, 1L);
+  }
+
+  @Test
+  void leaseWithKeysOutsideThePrefixIsNeverEnded() {
+    String good = store.put("c/plain", "good");
+    client.write(Operation.put("c/lease", "").ttl(HOUR));
+    client.write(Operation.put("elsewhere", "attached").lease("c/lease"));
+
+    Run run = store.run("revert", "c/", "--at", good, "--expiring", "--yes");
+
+    assertThat(run.status()).isEqualTo(ExitStatus.NOT_FOUND);
+    assertThat(run.out()).contains("left\tc/lease");
+    assertThat(store.values("")).containsKeys("c/lease", "elsewhere");
+  }
+
+  @Test
+  void revertsAreUndoneAndRedoneAfterTheHistoryHasMovedOn() {
+    String first = store.put("c/a", "first");
+    String second = store.put("c/a", "second");
+    List.of("c/a", "c/new").forEach(key -> store.put(key, "today"));
+    Map<String, String> today = store.values("c/");
+    Run toSecond = store.run("revert", "c/", "--at", second, "--yes");
+    Run toFirst = store.run("revert", "c/", "--at", first, "--yes");
+    store.forgetHistory();
+
+    assertThat(store.run(toFirst.offered()).status()).isZero();
+    Run undone = store.run(toSecond.offered());
+    assertThat(undone.status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(today);
+
+    store.forgetHistory();
+    assertThat(store.run(undone.offered()).status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "second"));
+  }
+
+  @Test
+  void undoFileOfRelease15IsAppliedButNotToAnotherPrefix() throws Exception {
+    Path file = files.resolve("undo.jsonl");
+    Files.writeString(file, "{\"key\":\"c/a\",\"replaced\":\"b2xk\"}\n{\"keys\":1}\n");
+
+    assertThat(store.run("revert", "d/", "--undo", file.toString(), "--yes").status())
+        .isEqualTo(ExitStatus.BAD_USAGE);
+    assertThat(store.run("revert", "c/", "--undo", file.toString(), "--yes").status()).isZero();
+    assertThat(store.values("")).isEqualTo(Map.of("c/a", "old"));
+    assertThat(hoursToLive("c/")).containsExactly(0L);
+  }
+
+  @Test
+  void adviceForUnknownKeysKeepsTheNewerValues() {
+    List.of("c/old", "c/recent").forEach(key -> store.put(key, "saved"));
+    String backup = backUp();
+    store.forgetHistory();
+    String good = store.put("c/recent", "good");
+    client.deletePrefix("c/");
+
+    Run partly = store.run("revert", "c/", "--at", good, "--from", backup, "--yes");
+    assertThat(partly.status()).isEqualTo(ExitStatus.NOT_FOUND);
+    assertThat(partly.err()).contains("revert KEY --exact --from BACKUP");
+
+    assertThat(store.previewAndApply("revert", "c/old", "--exact", "--from", backup).status())
+        .isZero();
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/old", "saved", "c/recent", "good"));
   }
 
   @Test
@@ -137,6 +251,7 @@ final class RevertTest {
 
     Run run = store.run("revert", "c/", "--at", then.toString(), "--expiring", "--yes");
 
+    assertThat(run.status()).as("the leases are left").isEqualTo(ExitStatus.NOT_FOUND);
     assertThat(run.out()).contains("skipped 1 key whose value has expired");
     assertThat(store.values("c/")).isEqualTo(Map.of("c/session", "s"));
     assertThat(client.get("c/session").orElseThrow().expiresAt().orElseThrow())
@@ -245,10 +360,10 @@ final class RevertTest {
 
   @Test
   void nothingIsChangedIfTheWayBackCannotBeSaved() throws Exception {
-    String then = client.write(Operation.put("c/a", "1").ttl(HOUR)).revision().toString();
+    String then = store.put("c/a", "1");
     client.delete("c/a");
     Files.delete(files);
-    assertThat(store.run("revert", "c/", "--at", then, "--expiring", "--yes").err())
+    assertThat(store.run("revert", "c/", "--at", then, "--yes").err())
         .contains("nothing was changed", "TMPDIR");
     assertThat(store.values("c/")).isEmpty();
   }
@@ -277,6 +392,16 @@ final class RevertTest {
     assertThat(printed).contains("c/\\x1b[2J", "$'\\x63\\x2f\\x1b'").matches("[ -~\t\n]+");
     assertThat(ShellWords.command("quorate", "revert", "-it's", List.of("--from", "a b")))
         .isEqualTo("quorate revert --from 'a b' -- '-it'\\''s'");
+  }
+
+  /** For each key in their order, rounded; 0 for a permanent value. */
+  private List<Long> hoursToLive(String prefix) {
+    Instant now = Instant.now();
+    List<Long> hours = new ArrayList<>();
+    for (KeyValue entry : client.list(prefix)) {
+      hours.add(Duration.between(now, entry.expiresAt().orElse(now)).plusMinutes(30).toHours());
+    }
+    return hours;
   }
 
   private String backUp() {
@@ -308,10 +433,7 @@ final class RevertTest {
     var listener =
         new ChangeWriter.Listener() {
           @Override
-          public void onDivided() {}
-
-          @Override
-          public void onWritten(List<Change> batch, Revision last) {
+          public void onWritten(List<Change> batch) {
             events.add(batch.size() + " written");
           }
 

@@ -3,6 +3,7 @@ package io.quorate.cli.undo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.KeyValue;
+import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandRunner;
 import io.quorate.command.LoopbackPort;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A node in this process, with a client and the commands. */
 final class Store implements AutoCloseable {
@@ -23,12 +26,17 @@ final class Store implements AutoCloseable {
 
     /** The words of the command that the last line offers, without the program. */
     String[] offered() {
-      List<String> lines = out.lines().toList();
-      String last = lines.get(lines.size() - 1);
-      return last.substring(last.indexOf(": quorate ") + ": quorate ".length()).split(" ", -1);
+      List<String[]> commands = commandsIn(out);
+      return commands.get(commands.size() - 1);
     }
   }
 
+  /** The words of each command that ends a line of this text, without the program. */
+  static List<String[]> commandsIn(String text) {
+    return COMMAND.matcher(text).results().map(match -> match.group(1).split(" ", -1)).toList();
+  }
+
+  private static final Pattern COMMAND = Pattern.compile(": quorate (.*)");
   private static final int HISTORY_BYTES = 256 << 10;
 
   private final String url;
@@ -37,6 +45,10 @@ final class Store implements AutoCloseable {
   private final QuorateClient client;
 
   Store(Path temporary) {
+    this(temporary, HISTORY_BYTES);
+  }
+
+  Store(Path temporary, int historyBytes) {
     int port = LoopbackPort.next();
     this.url = "http://127.0.0.1:" + port;
     this.temporary = temporary;
@@ -50,8 +62,12 @@ final class Store implements AutoCloseable {
                 "PORT",
                 Integer.toString(port),
                 "BACKLOG_BYTES",
-                Integer.toString(HISTORY_BYTES)));
+                Integer.toString(historyBytes)));
     this.client = QuorateClient.connect(url);
+  }
+
+  String url() {
+    return url;
   }
 
   QuorateClient client() {
@@ -68,6 +84,21 @@ final class Store implements AutoCloseable {
     for (int i = 0; i < 40; i++) {
       client.put("filler", new byte[HISTORY_BYTES / 16]);
     }
+  }
+
+  /** Writes this many keys with a prefix, in batches. */
+  void fill(String prefix, int count, String value) {
+    for (int from = 0; from < count; from += 500) {
+      client.batch(
+          IntStream.range(from, Math.min(count, from + 500))
+              .mapToObj(i -> Operation.put(prefix + i, value))
+              .toList());
+    }
+  }
+
+  /** Runs a preview, and then the command that it offers. */
+  Run previewAndApply(String... arguments) {
+    return run(run(arguments).offered());
   }
 
   Map<String, String> values(String prefix) {

@@ -29,6 +29,8 @@ final class UndoPageIT {
   private static final Pattern BLOCK =
       Pattern.compile("(?s)```sh\n(.*?)```\n(?:```text\n(.*?)```)?");
 
+  private static final Pattern UNDO_FILE = Pattern.compile("\\S+quorate-undo-\\d+\\.jsonl\\S*");
+
   @RegisterExtension private final Nodes nodes = new Nodes();
   private final List<Process> background = new ArrayList<>();
 
@@ -46,6 +48,7 @@ final class UndoPageIT {
     Path directory = Files.createDirectory(nodes.directory().resolve("operator"));
     var installation = new Installation(directory);
     installation.set("QUORATE_URL", node.url());
+    installation.set("TMPDIR", directory.toString());
     var folder = new BackupFolder(directory.resolve("backups"));
 
     List<Block> blocks = blocks();
@@ -64,7 +67,8 @@ final class UndoPageIT {
           printed = run.printed();
         }
       }
-      assertThat(printed).endsWith(block.output());
+      assertThat(UNDO_FILE.matcher(printed).replaceAll("/tmp/quorate-undo-4711.jsonl"))
+          .contains(block.output());
     }
 
     ledger.assertStateAt(good, States.servedBy(node));

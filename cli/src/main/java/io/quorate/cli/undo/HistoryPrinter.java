@@ -1,0 +1,155 @@
+package io.quorate.cli.undo;
+
+import io.quorate.backup.past.Times;
+import io.quorate.cli.Formats;
+import io.quorate.cli.undo.History.Row;
+import io.quorate.command.Progress;
+import io.quorate.command.Terminal;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Prints a history: a line for each write, or for each burst of them. */
+final class HistoryPrinter implements History.Output {
+
+  enum Detail {
+    WRITES,
+    BURSTS
+  }
+
+  private final Terminal terminal;
+  private final LinePrinter printer;
+  private final Progress progress;
+  private final OfferedCommands offered;
+  private final ZoneId zone;
+  private final Detail detail;
+  private final Bursts bursts = new Bursts(this::print);
+
+  private @Nullable Row last;
+
+  HistoryPrinter(
+      Terminal terminal,
+      LinePrinter printer,
+      Progress progress,
+      OfferedCommands offered,
+      ZoneId zone,
+      Detail detail) {
+    this.terminal = terminal;
+    this.printer = printer;
+    this.progress = progress;
+    this.offered = offered;
+    this.zone = zone;
+    this.detail = detail;
+  }
+
+  @Override
+  public void write(List<Row> rows) throws IOException {
+    last = rows.get(rows.size() - 1);
+    if (detail == Detail.BURSTS) {
+      bursts.add(rows);
+      return;
+    }
+    for (Row row : rows) {
+      print(row);
+    }
+  }
+
+  @Override
+  public void note(String line) throws IOException {
+    bursts.flush();
+    progress.erase();
+    PastCommand.note(terminal, line);
+  }
+
+  /** The revision before the last row, if that is a delete; otherwise null. */
+  @Nullable Revision beforeLastDelete() {
+    return last != null && last.event().equals("delete") ? last.before() : null;
+  }
+
+  private void print(Row row) throws IOException {
+    Mutation write = row.write();
+    byte[] value = write.value();
+    Revision before = row.before();
+    String text = String.join("\t", time(row), write.revision().toString(), row.event(), key(row));
+    progress.erase();
+    printer.print(
+        value == null ? text : text + "\t" + Formats.visible(value),
+        out -> {
+          out.writeStringField("event", row.event());
+          MutationFields.write(out, write);
+          out.writeStringField("revision", write.revision().toString());
+          out.writeNumberField("epoch", write.epoch());
+          out.writeNumberField("version", write.version());
+          if (before != null) {
+            out.writeStringField("before", before.toString());
+          }
+          if (row.earliestMillis() != 0) {
+            out.writeNumberField("earliest_ms", row.earliestMillis());
+          }
+          if (row.latestMillis() != 0) {
+            out.writeNumberField("latest_ms", row.latestMillis());
+          }
+        });
+  }
+
+  private void print(Burst burst) throws IOException {
+    if (!burst.singleRows().isEmpty()) {
+      for (Row row : burst.singleRows()) {
+        print(row);
+      }
+      return;
+    }
+    Row first = burst.first();
+    progress.erase();
+    terminal.println(
+        String.join(
+                "\t",
+                time(first),
+                range(
+                    first.write().revision().toString(),
+                    burst.last().write().revision().toString()),
+                burst.kind().name().toLowerCase(Locale.ROOT),
+                keys(burst))
+            + wayBack(burst));
+  }
+
+  private static String keys(Burst burst) {
+    if (burst.keys() > 1) {
+      return burst.keys() + " keys, " + range(key(burst.first()), key(burst.last()));
+    }
+    return key(burst.first()) + (burst.rows() == 1 ? "" : ", " + burst.rows() + " times");
+  }
+
+  private String wayBack(Burst burst) {
+    Revision before = burst.before();
+    if (before != null) {
+      return "\tto go back: " + offered.preview(before);
+    }
+    boolean byClient = burst.kind() == Burst.Kind.DELETE || burst.kind() == Burst.Kind.WRITE;
+    return byClient ? "\tthe state before is unknown" : "";
+  }
+
+  private static String range(String first, String last) {
+    return first.equals(last) ? first : first + " to " + last;
+  }
+
+  private static String key(Row row) {
+    return Formats.visible(row.write().key().toString());
+  }
+
+  private String time(Row row) {
+    String earliest = Times.format(row.earliestMillis(), zone);
+    String latest = Times.format(row.latestMillis(), zone);
+    if (row.latestMillis() == 0) {
+      return row.earliestMillis() == 0 ? "-" : "after " + earliest;
+    }
+    if (row.earliestMillis() == 0) {
+      return "before " + latest;
+    }
+    return row.hasExactTime() ? latest : earliest + " to " + latest;
+  }
+}

@@ -1,0 +1,9 @@
+package io.quorate.cli.undo;
+
+import io.quorate.command.Terminal;
+import java.io.IOException;
+
+/** Prints a result as text or as JSON. */
+interface LinePrinter {
+  void print(String text, Terminal.Fields fields) throws IOException;
+}

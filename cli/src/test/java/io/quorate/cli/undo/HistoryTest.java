@@ -1,0 +1,106 @@
+package io.quorate.cli.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.undo.Store.Run;
+import io.quorate.client.QuorateClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that a history offers lead to the right moments, on a real node. */
+final class HistoryTest {
+  @TempDir Path files;
+  private Store store;
+  private QuorateClient client;
+
+  @BeforeEach
+  void start() {
+    store = new Store(files, 8 << 20);
+    client = store.client();
+  }
+
+  @AfterEach
+  void stop() {
+    store.close();
+  }
+
+  @Test
+  void deleteOfSeveralPagesIsOneLineWhoseCommandBringsBackEveryKey() {
+    store.put("c/limits", "100");
+    store.fill("c/flag", 1_100, "on");
+    Map<String, String> good = store.values("c/");
+    client.deletePrefix("c/");
+
+    Run history = store.run("history", "c/", "--prefix");
+
+    assertThat(history.out().lines())
+        .hasSize(3)
+        .endsWith(
+            "-\t1.1102 to 1.2202\tdelete\t1101 keys, c/flag0 to c/limits"
+                + "\tto go back: quorate revert c/ --at 1.1101");
+    assertThat(store.previewAndApply(history.offered()).status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(good);
+  }
+
+  @Test
+  void everyOfferedCommandGoesBackToTheStateBeforeItsLine() {
+    for (String value : List.of("good", "bad")) {
+      for (int i = 0; i < 6; i++) {
+        store.put("c/" + i, value);
+      }
+    }
+    client.delete("c/3");
+    List<String[]> commands = Store.commandsIn(store.run("history", "c/", "--prefix").out());
+    assertThat(commands).hasSize(3);
+    assertThat(store.run("history", "", "--prefix").out()).contains("revert '' --all-keys --at");
+
+    store.previewAndApply(commands.get(2));
+    assertThat(store.values("").values()).hasSize(6).containsOnly("bad");
+    store.previewAndApply(commands.get(1));
+    assertThat(store.values("").values()).hasSize(6).containsOnly("good");
+    store.previewAndApply(commands.get(0));
+    assertThat(store.values("")).isEmpty();
+  }
+
+  @Test
+  void offeredCommandsNameTheSameCluster() {
+    try (var other = new Store(files)) {
+      other.put("c/a", "good");
+      other.client().deletePrefix("c/");
+      assertThat(store.run("history", "c/", "--prefix", "--url", other.url()).out())
+          .contains("quorate revert c/ --url " + other.url() + " --at 1.1\n");
+      assertThat(store.run("events", "--url", other.url(), "--limit", "50").err())
+          .contains("quorate revert c/ --at 1.1 --url " + other.url());
+    }
+  }
+
+  @Test
+  void jsonAndAllWritesHaveALineForEachWrite() {
+    store.fill("c/", 10, "v");
+    client.deletePrefix("c/");
+
+    assertThat(store.run("history", "c/", "--prefix", "--all-writes").out().lines())
+        .hasSize(20)
+        .endsWith("-\t1.20\tdelete\tc/9");
+    assertThat(store.run("history", "c/", "--prefix", "--json").out().lines().skip(10))
+        .hasSize(10)
+        .allMatch(line -> line.contains("\"before\":\"1.10\""));
+  }
+
+  @Test
+  void historyOfOneKeyOffersToBringBackOnlyThatKey() {
+    List.of("c/a", "c/ab").forEach(key -> store.put(key, "good"));
+    client.deletePrefix("c/");
+    store.put("c/ab", "newer");
+
+    store.previewAndApply(Store.commandsIn(store.run("history", "c/a").err()).get(0));
+
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "good", "c/ab", "newer"));
+    assertThat(store.run("history", "c/").err()).contains("add --prefix");
+  }
+}
