@@ -23,7 +23,10 @@ public final class OwnerOnly {
 
   /** Creates a directory and its parents. One that exists keeps its permissions. */
   public static void createDirectory(Path directory) throws IOException {
-    Files.createDirectories(directory, attributes(directory, "rwx------"));
+    // Before Java 17.0.14, createDirectories fails for a link to a directory (JDK-8294193).
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory, attributes(directory, "rwx------"));
+    }
   }
 
   private static FileAttribute<?>[] attributes(Path path, String permissions) {

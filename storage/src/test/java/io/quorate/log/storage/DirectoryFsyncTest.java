@@ -1,5 +1,6 @@
 package io.quorate.log.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a zip file system, which cannot open a directory, just as Windows cannot. */
@@ -26,6 +29,17 @@ final class DirectoryFsyncTest {
       assertThatThrownBy(() -> DirectoryFsync.fsync(directory, true))
           .isInstanceOf(IOException.class);
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void fileSystemWithoutAnFsyncForDirectoriesIsToldFromABrokenOne() {
+    // Like some network shares, procfs responds with EINVAL.
+    assertThatThrownBy(() -> DirectoryFsync.fsync(Path.of("/proc")))
+        .isInstanceOf(IOException.class);
+    assertThatCode(() -> SavedFile.fsyncParent(Path.of("/proc/version")))
+        .doesNotThrowAnyException();
+    assertThat(DirectoryFsync.isUnsupported(new IOException("Input/output error"))).isFalse();
   }
 
   @Test
