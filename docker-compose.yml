@@ -18,7 +18,8 @@
 #
 # Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, FAILOVER and FOLLOWER_WRITES of the nodes;
 # QUORATE_PORTS, all but the last digit of the ports (908 gives 9080 to 9085); QUORATE_TAG of the images; REVISION, shown
-# in their labels; BACKUP_KEEP_FOR, how far back the continuous backup reaches.
+# in their labels; BACKUP_KEEP_FOR, how far back the continuous backup reaches, and BACKUP_MIN_FREE, the space that it
+# leaves free.
 
 x-node: &node
   image: "quorate:${QUORATE_TAG:-latest}"
@@ -139,7 +140,7 @@ services:
   backup:
     <<: *node
     profiles: [backup]
-    command: [backup, --follow, backups, --keep, "${BACKUP_KEEP_FOR:-7d}"]
+    command: [backup, --follow, backups, --keep, "${BACKUP_KEEP_FOR:-7d}", --min-free, "${BACKUP_MIN_FREE:-auto}"]
     working_dir: /var/lib/quorate
     environment:
       QUORATE_COMMAND: docker compose run --rm backup

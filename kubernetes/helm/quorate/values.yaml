@@ -115,6 +115,8 @@ continuousBackup:
   enabled: false
   # How far back it reaches. Deleted values stay on the volume for that long.
   keepFor: 7d
+  # It gives up its oldest moments to leave this much of the volume free. Set auto if the volume shares a disk with nodes.
+  minFree: 256Mi
   # Default: a new claim of this size and class, which stays when the release is uninstalled.
   existingClaim: ""
   size: 20Gi

@@ -26,7 +26,7 @@ spec:
       containers:
         - name: backup
           {{- include "quorate.continuousContainer" . | nindent 10 }}
-          args: [backup, --follow, backups, --keep, {{ quote $backup.keepFor }}]
+          args: [backup, --follow, backups, --keep, {{ quote $backup.keepFor }}, --min-free, {{ $backup.minFree | default "256Mi" | quote }}]
           # Not ready once the backup has fallen behind. A restart would not help, so there is no liveness probe.
           readinessProbe:
             exec: {command: [quorate, verify, backups, --quick, --max-age, 1m]}

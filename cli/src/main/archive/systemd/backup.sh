@@ -6,7 +6,9 @@ if [[ -z ${JAVA_HOME:-} && -n ${CREDENTIALS_DIRECTORY:-} && -f $CREDENTIALS_DIRE
   JAVA_HOME=$(sed -n 's/\s*$//; s/^\s*JAVA_HOME\s*=\s*//p' "$CREDENTIALS_DIRECTORY/node.env" | tail -n 1 | xargs)
   export JAVA_HOME
 fi
-if [[ ${1:-} == --follow ]]; then exec quorate backup --follow "$BACKUP_DIR" --keep "$KEEP_FOR"; fi
+if [[ ${1:-} == --follow ]]; then
+  exec quorate backup --follow "$BACKUP_DIR" --keep "$KEEP_FOR" --min-free "${MIN_FREE:-auto}"
+fi
 
 [[ $KEEP =~ ^[1-9][0-9]*$ ]] || { echo "KEEP: got \"$KEEP\"; takes a number from 1" >&2; exit 2; }
 cd "${BACKUP_DIR:-/backups}"

@@ -20,6 +20,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
@@ -53,6 +54,15 @@ final class BackupCommand extends ClientCommand {
       description = "with --follow: how far back the folder goes (default: " + DEFAULT_KEEP + ")")
   private @Nullable String keep;
 
+  @Option(
+      names = "--min-free",
+      paramLabel = "SIZE",
+      description =
+          "with --follow: the space to leave free on the folder's disk, such as 2G (default: "
+              + ContinuousBackup.AUTOMATIC
+              + ", which is what the nodes may need, up to half of the disk)")
+  private @Nullable String minFree;
+
   /** Whether DATA_DIR takes precedence over QUORATE_URL, and there is no default URL. */
   private boolean prefersDirectory;
 
@@ -78,7 +88,10 @@ final class BackupCommand extends ClientCommand {
     if (keep != null) {
       throw CommandException.badUsage("--keep is for a continuous backup; add --follow");
     }
-    if (!isPiped() && Files.exists(file)) {
+    if (minFree != null) {
+      throw CommandException.badUsage("--min-free is for a continuous backup; add --follow");
+    }
+    if (!isPiped() && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw CommandException.badUsage(
           "FILE: \"" + file + "\" exists; takes a file that does not exist yet");
     }
@@ -101,6 +114,7 @@ final class BackupCommand extends ClientCommand {
           file,
           nodes,
           Objects.requireNonNullElse(keep, DEFAULT_KEEP),
+          Objects.requireNonNullElse(minFree, ContinuousBackup.AUTOMATIC),
           new Reporter(terminal, json));
     }
     return ExitStatus.OK;
@@ -134,8 +148,7 @@ final class BackupCommand extends ClientCommand {
       }
       publish(partial);
     } catch (IOException failed) {
-      throw CommandException.failed(
-          "no backup was made, try again: " + FileFailure.describe(failed));
+      throw CommandException.failed("no backup was made: " + FileFailure.describe(failed));
     } finally {
       Files.deleteIfExists(partial);
     }
@@ -154,8 +167,12 @@ final class BackupCommand extends ClientCommand {
       throws CommandException, IOException {
     if (from == null || !Files.isDirectory(from)) {
       String got = from == null ? "nothing, and DATA_DIR is not set" : "\"" + from + "\"";
+      String cause = from == null ? null : FileFailure.whyUnreadable(from);
       throw CommandException.badUsage(
-          "--data-dir: got " + got + "; takes a node's data directory, or use --url");
+          "--data-dir: got "
+              + got
+              + (cause == null ? "" : " (" + cause + ")")
+              + "; takes a node's data directory, or use --url");
     }
     SnapshotFile.Summary summary;
     try {
@@ -204,15 +221,16 @@ final class BackupCommand extends ClientCommand {
           (isPiped() ? "TMPDIR" : "FILE")
               + ": cannot create a file in \""
               + folder
-              + "\"; takes a directory that exists and is writable");
+              + "\" ("
+              + FileFailure.describe(unwritable)
+              + "); takes a directory that exists and is writable");
     }
   }
 
   /** Fsyncs before the rename, so that the target is never partial. */
   private void publish(Path partial) throws IOException {
     SavedFile.fsync(partial);
-    Files.move(partial, file);
-    SavedFile.fsync(file);
+    SavedFile.rename(partial, file);
   }
 
   private static void finishOutput(Terminal terminal) throws IOException {

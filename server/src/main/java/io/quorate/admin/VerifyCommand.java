@@ -13,7 +13,6 @@ import io.quorate.command.Terminal;
 import io.quorate.log.offline.Verify;
 import io.quorate.log.storage.FileFailure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -54,12 +53,12 @@ final class VerifyCommand implements Subcommand {
 
   @Override
   public int run(Terminal terminal) throws CommandException, IOException {
-    if (!Files.isReadable(path)) {
+    String unreadable = FileFailure.whyUnreadable(path);
+    if (unreadable != null) {
       throw CommandException.badUsage(
-          "PATH: got \""
-              + path
-              + "\"; takes a data directory or a snapshot file that can be"
-              + " read");
+          "PATH: "
+              + unreadable
+              + "; takes a data directory, a snapshot file or a backup's folder that can be read");
     }
     if (FileNames.isBackupFolder(path)) {
       return verifyFolder(terminal);
@@ -96,6 +95,9 @@ final class VerifyCommand implements Subcommand {
       try (Progress progress = Progress.on(terminal, "checked")) {
         check.readAll(progress);
       }
+    }
+    if (quick || limit != null) {
+      check.requireRestorableEnd();
     }
     boolean current = limit == null || check.requireMaxAge(limit);
     List<String> problems = check.problems();

@@ -1,5 +1,6 @@
 package io.quorate.backup.cluster;
 
+import io.quorate.backup.cluster.ClusterException.Outlook;
 import io.quorate.backup.folder.Lineage;
 import io.quorate.backup.folder.Mark;
 import io.quorate.client.cluster.LeaderSearch;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests with which a backup reads a cluster. Nodes of release 1.4 serve all. Thread-safe.
@@ -40,11 +42,18 @@ public final class Cluster implements AutoCloseable {
   /** Just after an election, the follower that has some writes may not serve them yet. */
   private static final Duration FOLLOWER_WAIT = Duration.ofSeconds(3);
 
+  /** With random routing, so many requests miss one node of six in 1 of 200 cases. */
+  private static final int GONE_RESPONSES = 30;
+
+  private static final Duration GONE_PAUSE = Duration.ofMillis(50);
+
+  private final List<NodeUrl> nodes;
   private final Transport transport;
   private final Router router;
   private final Duration timeout;
 
   public Cluster(List<NodeUrl> nodes, Credentials credentials, Duration timeout) {
+    this.nodes = List.copyOf(nodes);
     this.transport = new Transport(credentials);
     this.router = new Router(transport, nodes);
     this.timeout = timeout;
@@ -56,9 +65,34 @@ public final class Cluster implements AutoCloseable {
     NodeReport best = found.best();
     if (best == null) {
       throw new ClusterException(
-          found.describe() + Advice.on(found.diagnosis()), found.permanent());
+          found.describe() + Advice.on(found.diagnosis()),
+          found.permanent() ? Outlook.REFUSED : Outlook.TRANSIENT);
     }
     return status(best);
+  }
+
+  /**
+   * Why the given addresses that respond reject this client; null if one accepts it, or none
+   * responds. A failed search does not tell: it counts as transient if any node is down.
+   */
+  public @Nullable ClusterException findRejection() {
+    ClusterException rejection = null;
+    for (NodeUrl node : nodes) {
+      ClusterException failure;
+      try {
+        Response response = transport.send(node, Request.get("/v1/status"), MAX_SILENCE);
+        if (response.status() == 200 && response.json().has("incarnation")) {
+          return null;
+        }
+        failure = ClusterException.of(node, response);
+      } catch (IOException failed) {
+        failure = ClusterException.of(node, failed);
+      }
+      if (!failure.isTransient()) {
+        rejection = failure;
+      }
+    }
+    return rejection;
   }
 
   /** As {@link #findLeader}, but waits for an election until the timeout. */
@@ -100,7 +134,9 @@ public final class Cluster implements AutoCloseable {
         status.getString("cluster_id", ""),
         status.getString("incarnation", ""),
         status.requireLong("epoch"),
-        new Mark(status.requireLong("confirmed_version"), sentMillis, receivedMillis));
+        new Mark(status.requireLong("confirmed_version"), sentMillis, receivedMillis),
+        1 + status.getObjects("followers").size(),
+        status.getLong("store_bytes", 0));
   }
 
   /** Begins to download the leader's snapshot. */
@@ -120,15 +156,19 @@ public final class Cluster implements AutoCloseable {
 
   /** This leader's lineage, which only the head of a snapshot has. */
   public Lineage lineage(LeaderStatus leader) throws ClusterException {
+    return Lineage.of(snapshotHead(leader).state().epochState());
+  }
+
+  /** Downloads only the head of this leader's snapshot. */
+  public SnapshotFile.Head snapshotHead(LeaderStatus leader) throws ClusterException {
     NodeUrl node = leader.contact().url();
     try (StreamedResponse snapshot = snapshot(leader)) {
       SnapshotFile.Head head =
           SnapshotFile.readHead("the snapshot of " + node, Channels.newChannel(snapshot.body()));
-      Lineage lineage = Lineage.of(head.state().epochState());
-      if (lineage.current().epoch() != leader.epoch()) {
+      if (head.state().epochState().leadership().epoch() != leader.epoch()) {
         throw new ClusterException("the leader has just changed; try again");
       }
-      return lineage;
+      return head;
     } catch (CorruptionException damaged) {
       throw new ClusterException(String.valueOf(damaged.getMessage()));
     } catch (IOException failed) {
@@ -168,6 +208,37 @@ public final class Cluster implements AutoCloseable {
       }
       Thread.sleep(RETRY_PAUSE.toMillis());
     }
+  }
+
+  /**
+   * As {@link #watch(LeaderStatus, Revision, Selection)} for all keys, but slow to believe that the
+   * writes are gone. The contact may be a load balancer, whose next node has a longer history.
+   */
+  public WriteStream watchAllPersistently(LeaderStatus leader, Revision after)
+      throws ClusterException, WritesGoneException, InterruptedException {
+    WritesGoneException gone;
+    try {
+      return watch(leader, after, Selection.ALL);
+    } catch (WritesGoneException first) {
+      gone = first;
+    }
+    long respondedNanos = System.nanoTime();
+    int responses = 1;
+    while (responses < GONE_RESPONSES) {
+      Thread.sleep(GONE_PAUSE.toMillis());
+      try {
+        return watch(leader.contact().url(), after, Selection.ALL);
+      } catch (WritesGoneException again) {
+        responses++;
+        respondedNanos = System.nanoTime();
+      } catch (ClusterException failed) {
+        // One dead node behind the balancer must not restart the count for ever.
+        if (System.nanoTime() - respondedNanos > FOLLOWER_WAIT.toNanos()) {
+          throw failed;
+        }
+      }
+    }
+    throw gone;
   }
 
   private static boolean canServe(NodeReport follower, LeaderStatus leader, Revision after) {

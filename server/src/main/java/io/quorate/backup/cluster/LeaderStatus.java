@@ -10,9 +10,16 @@ import io.quorate.core.data.Revision;
  * @param contact the node that has responded: the leader, or a follower that has forwarded the
  *     request
  * @param clusterId empty until the nodes have agreed on one
+ * @param nodes how many the cluster has, the leader included
  */
 public record LeaderStatus(
-    NodeReport contact, String clusterId, String incarnation, long epoch, Mark mark) {
+    NodeReport contact,
+    String clusterId,
+    String incarnation,
+    long epoch,
+    Mark mark,
+    int nodes,
+    long storeBytes) {
 
   /** All writes through this revision are confirmed. */
   public Revision confirmed() {

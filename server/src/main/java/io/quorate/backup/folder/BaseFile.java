@@ -6,6 +6,7 @@ import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -51,6 +52,23 @@ public record BaseFile(Path path, FileHeader.Base base, long millis) {
     return base.revision().version();
   }
 
+  /** Checks what needs no long read: the file's size, its head and its last bytes. */
+  public void checkEnds() throws DamagedFileException {
+    long bytes;
+    try {
+      bytes = Files.size(path);
+    } catch (IOException failed) {
+      throw DamagedFileException.unreadable(path, failed);
+    }
+    if (bytes != base.bytes()) {
+      throw new DamagedFileException(
+          path + " is damaged: it has " + bytes + " bytes instead of " + base.bytes());
+    }
+    if (!describe(path, base.firstFile()).equals(base)) {
+      throw new DamagedFileException(path + " is damaged, or belongs to another backup");
+    }
+  }
+
   /** Reads and checks the whole file. */
   public void verify(LongConsumer progress) throws DamagedFileException {
     read(entry -> {}, progress);
@@ -63,9 +81,7 @@ public record BaseFile(Path path, FileHeader.Base base, long millis) {
    */
   public SnapshotFile.Head read(Consumer<Mutation> entries, LongConsumer progress)
       throws DamagedFileException {
-    if (!describe(path, base.firstFile()).equals(base)) {
-      throw new DamagedFileException(path + " is damaged, or belongs to another backup");
-    }
+    checkEnds();
     var visitor =
         new SnapshotFile.Visitor() {
           @Override

@@ -10,10 +10,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -26,6 +25,7 @@ public final class BlockWriter implements Closeable {
   private final Path path;
   private final FileHeader header;
   private final FileChannel out;
+  private final FileIdentity identity;
   private final GrowableBuffer pending = new GrowableBuffer(16 << 10);
 
   /** All bytes before this offset are fsynced. */
@@ -35,6 +35,7 @@ public final class BlockWriter implements Closeable {
     this.path = path;
     this.header = header;
     this.bytes = bytes;
+    this.identity = FileIdentity.of(path);
     this.out = FileChannel.open(path, StandardOpenOption.WRITE);
   }
 
@@ -46,18 +47,17 @@ public final class BlockWriter implements Closeable {
     try (FileChannel out =
         OwnerOnly.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       write(out, encoded, 0);
-      out.force(true);
+      SavedFile.fsync(out, unfinished, /* metadata= */ true);
     }
     Path path = folder.resolve(FileNames.writes(header.number()));
-    Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
-    SavedFile.fsync(path);
+    SavedFile.rename(unfinished, path);
     return new BlockWriter(path, header, encoded.limit());
   }
 
   /** Removes the torn block that a crash may have left, and fsyncs the others. */
   public static void finish(WritesFile file) throws IOException {
     try (FileChannel out = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
-      out.truncate(file.end()).force(true);
+      SavedFile.fsync(out.truncate(file.end()), file.path(), /* metadata= */ true);
     }
   }
 
@@ -80,13 +80,14 @@ public final class BlockWriter implements Closeable {
 
   /** Writes and fsyncs a block. After a failure, this writer must be closed. */
   public void flush(Revision position, Mark mark) throws IOException {
+    checkInPlace();
     ByteBuffer writes = pending.written();
     var block =
         new Block(bytes, writes.limit(), position, mark, Checksum.of(writes, 0, writes.limit()));
     try {
       write(out, block.encode(header), bytes);
       write(out, writes, bytes + Block.HEADER_BYTES);
-      out.force(false);
+      SavedFile.fsync(out, path, /* metadata= */ false);
     } catch (IOException failed) {
       // After a failed fsync, the page cache can show a block that the disk never gets.
       out.truncate(bytes);
@@ -94,8 +95,13 @@ public final class BlockWriter implements Closeable {
     }
     bytes = block.end();
     pending.clear(2 * BLOCK_BYTES);
-    if (!Files.exists(path)) {
-      throw new NoSuchFileException(path.toString());
+  }
+
+  /** Fails unless readers of the folder find this file, with all that was written to it. */
+  public void checkInPlace() throws IOException {
+    if (!identity.equals(FileIdentity.of(path)) || out.size() != bytes) {
+      throw new FileSystemException(
+          path.toString(), null, "another program has changed or replaced it");
     }
   }
 

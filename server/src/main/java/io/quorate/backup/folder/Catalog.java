@@ -5,18 +5,17 @@ import io.quorate.log.storage.FileFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup folder holds, as the headers of its files and the last file of each run show it.
- * The folder may be in use, or be a copy that was made while it was.
+ * What a backup folder holds, as the sizes and headers of its files and the last file of each run
+ * show it. The folder may be in use, or be a copy that was made while it was.
  *
  * @param runs oldest first. A missing or damaged file divides a run in two
  * @param problems one line for each such file that has not expired
+ * @param replacedBases one line for each damaged base whose place other bases have taken
  * @param lastNumber of the newest file of writes, intact or not; 0 if there is none
  * @param lastDamage why the last run cannot be continued; null if it can
  */
@@ -24,6 +23,7 @@ public record Catalog(
     Path folder,
     List<RecordedRun> runs,
     List<String> problems,
+    List<String> replacedBases,
     long lastNumber,
     @Nullable String lastDamage) {
 
@@ -44,6 +44,17 @@ public record Catalog(
     return runs.isEmpty() ? null : runs.get(runs.size() - 1);
   }
 
+  /** The usable bases of all runs, oldest first. */
+  public List<BaseFile> bases() {
+    return runs.stream().flatMap(run -> run.bases().stream()).toList();
+  }
+
+  /** The size of the newest usable base; 0 if there is none. */
+  public long newestBaseBytes() {
+    List<BaseFile> bases = bases();
+    return bases.isEmpty() ? 0 : bases.get(bases.size() - 1).base().bytes();
+  }
+
   /** Files with lower numbers have expired. */
   public long keptFrom() {
     RecordedRun last = lastRun();
@@ -57,9 +68,11 @@ public record Catalog(
 
     private final Path folder;
     private final List<Path> listed;
-    private final Set<Path> present;
     private final List<RecordedRun> runs = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+
+    /** The bases that exist, but are damaged. */
+    private final List<Problem> damagedBases = new ArrayList<>();
 
     /** The files of the current run. */
     private final List<WritesFile> files = new ArrayList<>();
@@ -76,7 +89,6 @@ public record Catalog(
     Builder(Path folder, List<Path> listed) {
       this.folder = folder;
       this.listed = listed;
-      this.present = new HashSet<>(listed);
     }
 
     Catalog build() throws CommandException {
@@ -88,7 +100,7 @@ public record Catalog(
       if (!files.isEmpty()) {
         endRun(/* newest= */ true);
       }
-      long keptFrom = new Catalog(folder, runs, List.of(), number, gap).keptFrom();
+      long keptFrom = new Catalog(folder, runs, List.of(), List.of(), number, gap).keptFrom();
       List<String> lines = new ArrayList<>();
       long oldest =
           listed.stream().filter(FileNames::hasWrites).mapToLong(FileNames::number).min().orElse(0);
@@ -99,7 +111,27 @@ public record Catalog(
           .filter(each -> each.number() >= keptFrom)
           .map(Problem::line)
           .forEach(lines::add);
-      return new Catalog(folder, List.copyOf(runs), List.copyOf(lines), number, gap);
+      List<String> replaced = new ArrayList<>();
+      for (Problem base : damagedBases) {
+        if (base.number() < keptFrom || isBetweenUsableBases(base.number())) {
+          replaced.add(base.line());
+        } else {
+          lines.add(base.line());
+        }
+      }
+      return new Catalog(
+          folder, List.copyOf(runs), List.copyOf(lines), List.copyOf(replaced), number, gap);
+    }
+
+    /** If so, the earlier base serves all moments of the base with this number. */
+    private boolean isBetweenUsableBases(long base) {
+      for (RecordedRun run : runs) {
+        if (run.bases().stream().anyMatch(each -> FileNames.number(each.path()) < base)
+            && run.bases().stream().anyMatch(each -> FileNames.number(each.path()) > base)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private void add(Path path) throws CommandException {
@@ -190,13 +222,27 @@ public record Catalog(
           continue;
         }
         Path path = folder.resolve(FileNames.base(header.number()));
-        if (!present.contains(path)) {
-          problems.add(new Problem(header.number(), path + " is missing"));
-        } else if (files.get(0).header().after().version() <= base.revision().version()) {
-          bases.add(new BaseFile(path, base, header.mark().receivedMillis()));
+        var announced = new BaseFile(path, base, header.mark().receivedMillis());
+        if (isUsable(announced) && files.get(0).header().after().version() <= announced.version()) {
+          bases.add(announced);
         }
       }
       return List.copyOf(bases);
+    }
+
+    private boolean isUsable(BaseFile base) {
+      try {
+        base.checkEnds();
+        return true;
+      } catch (DamagedFileException unusable) {
+        var problem = new Problem(FileNames.number(base.path()), unusable.line());
+        if (unusable.isMissing() || unusable.isUnreadable()) {
+          problems.add(problem);
+        } else {
+          damagedBases.add(problem);
+        }
+        return false;
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.backup.folder;
 
 import io.quorate.log.storage.FileFailure;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -11,16 +12,23 @@ public final class DamagedFileException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  private final boolean missing;
+  private enum Kind {
+    DAMAGED,
+    MISSING,
+    /** The file exists, and may be intact. */
+    UNREADABLE
+  }
+
+  private final Kind kind;
 
   /** For a message that already names the file. */
   DamagedFileException(String message) {
-    this(message, false);
+    this(message, Kind.DAMAGED);
   }
 
-  private DamagedFileException(String message, boolean missing) {
+  private DamagedFileException(String message, Kind kind) {
     super(message);
-    this.missing = missing;
+    this.kind = kind;
   }
 
   static DamagedFileException at(Path file, long offset, String damage) {
@@ -28,21 +36,30 @@ public final class DamagedFileException extends Exception {
   }
 
   static DamagedFileException missing(Path file) {
-    return new DamagedFileException(file + " is missing", /* missing= */ true);
+    return new DamagedFileException(file + " is missing", Kind.MISSING);
   }
 
   static DamagedFileException unreadable(Path file, IOException failure) {
     if (failure instanceof NoSuchFileException) {
       return missing(file);
     }
+    if (failure instanceof EOFException) {
+      return new DamagedFileException(file + " is damaged: it ends too early");
+    }
     String reason = FileFailure.describe(failure);
     return new DamagedFileException(
-        failure instanceof FileSystemException ? reason : file + " cannot be read: " + reason);
+        failure instanceof FileSystemException ? reason : file + " cannot be read: " + reason,
+        Kind.UNREADABLE);
   }
 
   /** Whether the file does not exist. */
   public boolean isMissing() {
-    return missing;
+    return kind == Kind.MISSING;
+  }
+
+  /** Whether the system has refused or failed a read, which says nothing about the contents. */
+  public boolean isUnreadable() {
+    return kind == Kind.UNREADABLE;
   }
 
   public String line() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gap why the run does not continue the one before it
  * @param files at least one
- * @param bases the bases whose later writes are all in this run, oldest first
+ * @param bases the usable bases whose later writes are all in this run, oldest first
  * @param end the run has every write through this revision
  */
 public record RecordedRun(

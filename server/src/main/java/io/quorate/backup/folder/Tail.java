@@ -28,7 +28,9 @@ record Tail(
         }
         return intact;
       } catch (DamagedFileException broken) {
-        return intact.before(broken, !blocks.hasBlockAfter(intact.offset()));
+        // The writer removes a torn block, which must not happen for a read that has failed.
+        return intact.before(
+            broken, !broken.isUnreadable() && !blocks.hasBlockAfter(intact.offset()));
       }
     } catch (DamagedFileException unreadable) {
       return intact.before(unreadable, false);

@@ -10,28 +10,34 @@ import io.quorate.backup.folder.FileHeader;
 import io.quorate.backup.folder.FileNames;
 import io.quorate.backup.folder.Lineage;
 import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WritesFile;
+import io.quorate.backup.follow.FreeSpace.Borrower;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.command.CommandException;
 import io.quorate.core.state.StateHead;
+import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.FileFailure;
+import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.OwnerOnly;
+import io.quorate.log.storage.SavedFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** Takes bases and deletes expired files on a thread of its own, while writes are recorded. */
+/** Takes bases and deletes old files on a thread of its own, while writes are recorded. */
 final class Bases implements AutoCloseable {
 
   private static final long POLL_MILLIS = 50;
+  private static final long WAKE_MILLIS = 250;
   private static final long MIN_CHECK_MILLIS = 500;
   private static final long MAX_CHECK_MILLIS = 60_000;
   private static final int BUFFER_BYTES = 256 << 10;
@@ -39,30 +45,45 @@ final class Bases implements AutoCloseable {
   /** One fsync of a whole base could delay those of the writes by seconds. */
   private static final int BYTES_PER_FSYNC = 16 << 20;
 
-  /** A base leaves this share of the disk to the writes, up to {@link #MAX_RESERVE_BYTES}. */
-  private static final int RESERVE_DIVISOR = 16;
-
-  private static final long MAX_RESERVE_BYTES = 64L << 20;
-
-  private final Path folder;
+  private final FolderLock lock;
   private final FolderWriter writer;
   private final Cluster cluster;
   private final Retention retention;
+  private final FreeSpace space;
+  private final Cleaner cleaner;
   private final Reporter reporter;
+  private final RejectionTimer rejections = new RejectionTimer();
 
   /** An interrupt would close the writer's file, so the thread is stopped with this. */
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   private final Thread thread = new Thread(this::run, "bases");
 
-  /** Whether the newest base was found damaged. */
-  private boolean damaged;
+  /** The head of a new leader's snapshot, until a base is known to have its members. */
+  private final AtomicReference<SnapshotFile.@Nullable Head> newLeader = new AtomicReference<>();
 
-  Bases(Path folder, FolderWriter writer, Cluster cluster, Retention retention, Reporter reporter) {
-    this.folder = folder;
+  /** What has ended the thread: a CommandException or an IOException that no retry can cure. */
+  private volatile @Nullable Exception failure;
+
+  /** The newest base, once it was read in full and found intact; null while a base is due. */
+  private @Nullable BaseFile verified;
+
+  /** The size of the newest base, which the next one is expected to have too. */
+  private long baseBytes;
+
+  Bases(
+      FolderLock lock,
+      FolderWriter writer,
+      Cluster cluster,
+      Retention retention,
+      FreeSpace space,
+      Reporter reporter) {
+    this.lock = lock;
     this.writer = writer;
     this.cluster = cluster;
     this.retention = retention;
+    this.space = space;
+    this.cleaner = new Cleaner(lock, retention, space, reporter);
     this.reporter = reporter;
     thread.setDaemon(true);
   }
@@ -71,11 +92,23 @@ final class Bases implements AutoCloseable {
     thread.start();
   }
 
-  /** A thread that has died of an error must end the backup, which would get no more bases. */
-  void checkAlive() {
-    if (!thread.isAlive()) {
-      throw new IllegalStateException("the thread that takes bases has failed");
+  /** Only a base has the members and the mark of a secured cluster, so a change needs a new one. */
+  void onNewLeader(SnapshotFile.Head head) {
+    newLeader.set(head);
+  }
+
+  /** A thread that has ended must end the backup, which would get no more bases. */
+  void checkAlive() throws CommandException, IOException {
+    if (thread.isAlive()) {
+      return;
     }
+    if (failure instanceof CommandException failed) {
+      throw failed;
+    }
+    if (failure instanceof IOException failed) {
+      throw failed;
+    }
+    throw new IllegalStateException("the thread that takes bases has failed");
   }
 
   private void run() {
@@ -88,22 +121,32 @@ final class Bases implements AutoCloseable {
         // The cluster is not reachable yet.
       }
       while (pause(0)) {
-        long run = currentRun();
+        FileHeader.Origin origin = writer.origin();
+        long spareBytes = space.spareBytes();
         boolean succeeded = maintain();
         long waitMillis = succeeded ? intervalMillis : backoffMillis;
         backoffMillis = succeeded ? MIN_CHECK_MILLIS : Math.min(2 * waitMillis, MAX_CHECK_MILLIS);
-        while (waitMillis > 0 && currentRun() == run && pause(POLL_MILLIS)) {
-          waitMillis -= POLL_MILLIS;
-        }
+        awaitNextCheck(waitMillis, origin, Math.max(spareBytes, space.spareBytes()));
       }
+    } catch (CommandException | IOException failed) {
+      failure = failed;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private long currentRun() {
-    FileHeader.Origin origin = writer.origin();
-    return origin == null ? 0 : origin.run();
+  /** Ends early for a new run or leader, a changed base, or a disk that is filling up. */
+  private void awaitNextCheck(long millis, FileHeader.@Nullable Origin origin, long spareBytes)
+      throws InterruptedException {
+    for (long waited = 0; waited < millis && pause(WAKE_MILLIS); waited += WAKE_MILLIS) {
+      if (!Objects.equals(origin, writer.origin())
+          || (verified != null && newLeader.get() != null)
+          || (verified != null && verified.path().toFile().length() != verified.base().bytes())
+          || (space.isLow(baseBytes)
+              && spareBytes - space.spareBytes() > space.marginBytes() / 4)) {
+        return;
+      }
+    }
   }
 
   /** Returns false if the backup has stopped. */
@@ -112,51 +155,98 @@ final class Bases implements AutoCloseable {
   }
 
   /** Returns false if a base is still due. */
-  private boolean maintain() throws InterruptedException {
+  private boolean maintain() throws CommandException, IOException, InterruptedException {
     String reason;
     try {
-      Catalog catalog = Catalog.read(folder);
-      catalog.problems().forEach(line -> reporter.warn(Reporter.Topic.DAMAGE, line));
-      expire(catalog);
-      RecordedRun run = catalog.lastRun();
-      if (run == null || damaged || retention.needsBase(run, System.currentTimeMillis())) {
+      Catalog catalog = clean();
+      SnapshotFile.Head leader = newLeader.get();
+      boolean compacting =
+          space.isLow(baseBytes) && cleaner.canMakeSpace(catalog) && cleaner.gainsFromBase(catalog);
+      if (needsBase(catalog, leader) || compacting) {
+        if (compacting || catalog.bases().isEmpty()) {
+          RecordedRun run = catalog.lastRun();
+          boolean isFirst = run == null || run.bases().isEmpty();
+          space.lendTo(isFirst ? Borrower.BASE_AND_WRITES : Borrower.BASE);
+        }
         takeBase();
-        damaged = false;
+        rejections.onSuccess();
+        clean();
       }
+      newLeader.compareAndSet(leader, null);
       return true;
-    } catch (ClusterException | CommandException | DamagedFileException failed) {
-      reason = String.valueOf(failed.getMessage());
+    } catch (ClusterException failed) {
+      rejections.onFailure(failed, System.nanoTime());
+      reason = failed.line();
+    } catch (DamagedFileException download) {
+      if (download.isUnreadable()) {
+        throw new IOException(download.line(), download);
+      }
+      reason = download.line();
     } catch (IOException failed) {
+      if (!FileFailure.isNoSpace(failed)) {
+        throw failed;
+      }
       reason = FileFailure.describe(failed);
+    } finally {
+      space.lendTo(Borrower.NONE);
     }
+    verified = null;
     if (pause(0)) {
       reporter.warn(Reporter.Topic.BASE, "no base was saved, trying again: " + reason);
     }
     return false;
   }
 
-  /**
-   * Files are deleted only after two headers have called them expired. So a copy that began before
-   * the deletion does not expect them either.
-   */
-  private void expire(Catalog catalog) throws IOException {
-    BaseFile kept = retention.oldestNeeded(catalog, System.currentTimeMillis());
+  /** Deletes what has expired or does not fit, and returns the catalog. */
+  private Catalog clean() throws CommandException, IOException, InterruptedException {
+    lock.check();
+    Catalog catalog = Catalog.read(lock.folder());
+    baseBytes = catalog.newestBaseBytes();
+    if (!catalog.problems().isEmpty()) {
+      reporter.warn(Reporter.Topic.DAMAGE, String.join("; ", catalog.problems()));
+      if (!catalog.bases().isEmpty()) {
+        // No moment needs the files before the first usable base, so their damage is no problem.
+        writer.announceExpiry(catalog.bases().get(0).base().firstFile());
+      }
+    }
+    cleaner.expire(catalog, writer);
+    while (pause(0) && space.isLow(baseBytes) && cleaner.canMakeSpace(catalog)) {
+      catalog = Catalog.read(lock.folder());
+      if (!cleaner.dropOldest(catalog, writer)) {
+        break;
+      }
+    }
+    return catalog;
+  }
+
+  private boolean needsBase(Catalog catalog, SnapshotFile.@Nullable Head leader)
+      throws DamagedFileException {
     RecordedRun run = catalog.lastRun();
-    if (kept == null || run == null) {
-      return;
+    if (run == null || retention.needsBase(run, System.currentTimeMillis())) {
+      return true;
     }
-    writer.expireBefore(kept.base().firstFile());
-    List<WritesFile> files = run.files();
-    long announced = files.size() < 2 ? 0 : files.get(files.size() - 2).header().keptFrom();
-    if (!Retention.deleteBefore(catalog, kept, announced, reporter)) {
-      damaged = run.bases().indexOf(kept) == run.bases().size() - 1;
+    BaseFile newest = run.bases().get(run.bases().size() - 1);
+    boolean wasRead = verified != null && verified.path().equals(newest.path());
+    if (cleaner.isKnownDamaged(newest) || (!wasRead && !cleaner.isIntact(newest))) {
+      return true;
     }
+    if (leader != null && !hasSameConfiguration(leader, BaseFile.headOf(newest.path()))) {
+      return true;
+    }
+    verified = newest;
+    return false;
+  }
+
+  private static boolean hasSameConfiguration(SnapshotFile.Head one, SnapshotFile.Head other) {
+    return Set.copyOf(one.members()).equals(Set.copyOf(other.members()))
+        && one.unsecuredStart() == other.unsecuredStart();
   }
 
   private void takeBase()
       throws ClusterException, DamagedFileException, IOException, InterruptedException {
+    requireSpace(baseBytes);
     LeaderStatus leader = cluster.findLeader();
-    Path unfinished = folder.resolve(FileNames.UNFINISHED_BASE);
+    Path unfinished = lock.folder().resolve(FileNames.UNFINISHED_BASE);
     FolderWriter.BaseStart start = writer.startBase();
     try {
       download(leader, unfinished);
@@ -169,11 +259,26 @@ final class Bases implements AutoCloseable {
       awaitConfirmation(start, lineage, head.lastVersion());
       Path path = writer.publish(start, lineage, unfinished, base);
       if (path == null) {
-        throw new ClusterException("the leader has changed, and the snapshot is not confirmed");
+        throw new ClusterException("the snapshot was not confirmed before a failover or a gap");
       }
+      verified = new BaseFile(path, base, 0);
       reporter.base(path, base.revision(), base.bytes());
     } finally {
-      Files.deleteIfExists(unfinished);
+      if (lock.isHeld()) {
+        Files.deleteIfExists(unfinished);
+      }
+    }
+  }
+
+  private void requireSpace(long bytes) throws NoSpaceException {
+    if (!space.allowsBase(bytes)) {
+      throw new NoSpaceException(
+          "the disk of "
+              + lock.folder()
+              + " has too little space for a base and "
+              + space.describeReserve()
+              + "; "
+              + space.remedy());
     }
   }
 
@@ -191,27 +296,24 @@ final class Bases implements AutoCloseable {
 
   private void download(LeaderStatus leader, Path target)
       throws ClusterException, IOException, InterruptedException {
+    lock.check();
     Files.deleteIfExists(target);
     try (StreamedResponse snapshot = cluster.snapshot(leader);
         FileChannel file =
             OwnerOnly.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       OutputStream out = Channels.newOutputStream(file);
       byte[] buffer = new byte[BUFFER_BYTES];
-      FileStore disk = Files.getFileStore(folder);
-      long reserve = Math.min(MAX_RESERVE_BYTES, disk.getTotalSpace() / RESERVE_DIVISOR);
       long fsynced = 0;
       for (int bytes = read(leader, snapshot, buffer); bytes > 0; ) {
-        if (disk.getUsableSpace() < reserve) {
-          throw new IOException("the disk of " + folder + " is too full; free some space");
-        }
+        requireSpace(bytes);
         out.write(buffer, 0, bytes);
         if (file.position() - fsynced >= BYTES_PER_FSYNC) {
-          file.force(false);
+          SavedFile.fsync(file, target, /* metadata= */ false);
           fsynced = file.position();
         }
         bytes = pause(0) ? read(leader, snapshot, buffer) : 0;
       }
-      file.force(true);
+      SavedFile.fsync(file, target, /* metadata= */ true);
     }
   }
 

@@ -1,13 +1,16 @@
 package io.quorate.backup.follow;
 
+import io.quorate.backup.folder.FileIdentity;
 import io.quorate.backup.folder.FileNames;
 import io.quorate.command.CommandException;
+import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.OwnerOnly;
 import io.quorate.log.storage.SavedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -16,9 +19,11 @@ final class FolderLock implements Closeable {
 
   private final Path folder;
   private final FileChannel channel;
+  private final FileIdentity identity;
 
-  private FolderLock(Path folder, FileChannel channel) {
+  private FolderLock(Path folder, FileChannel channel, FileIdentity identity) {
     this.folder = folder;
+    this.identity = identity;
     this.channel = channel;
   }
 
@@ -26,24 +31,42 @@ final class FolderLock implements Closeable {
   static FolderLock acquire(Path folder) throws CommandException, IOException {
     OwnerOnly.createDirectory(folder);
     SavedFile.fsyncParent(folder);
-    FileChannel channel =
-        OwnerOnly.open(
-            folder.resolve(FileNames.LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    boolean locked = false;
+    Path file = folder.resolve(FileNames.LOCK);
+    FileChannel channel = OwnerOnly.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
-      locked = channel.tryLock() != null;
-    } catch (OverlappingFileLockException sameProcess) {
-      // Reported like another process's lock.
-    } finally {
-      if (!locked) {
-        channel.close();
+      FileIdentity identity = FileIdentity.of(file);
+      if (!tryLock(channel, file)) {
+        throw CommandException.failed(
+            "another backup is writing to " + folder + "; stop it, or name another folder");
       }
+      return new FolderLock(folder, channel, identity);
+    } catch (CommandException | IOException failed) {
+      channel.close();
+      throw failed;
     }
-    if (!locked) {
-      throw CommandException.failed(
-          "another backup is writing to " + folder + "; stop it, or name another folder");
+  }
+
+  private static boolean tryLock(FileChannel channel, Path file) throws IOException {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException sameProcess) {
+      return false;
+    } catch (IOException failed) {
+      throw new IOException("cannot lock " + file + ": " + FileFailure.describe(failed), failed);
     }
-    return new FolderLock(folder, channel);
+  }
+
+  /** Whether the folder's name still leads to the file that was locked. */
+  boolean isHeld() throws IOException {
+    return identity.isInPlace();
+  }
+
+  /** Fails unless the lock {@link #isHeld}. */
+  void check() throws IOException {
+    if (!isHeld()) {
+      throw new FileSystemException(
+          identity.path().toString(), null, "not the file that was locked");
+    }
   }
 
   Path folder() {

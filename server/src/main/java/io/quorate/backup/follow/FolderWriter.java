@@ -13,9 +13,10 @@ import io.quorate.log.storage.SavedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +36,13 @@ final class FolderWriter implements Closeable {
   private static final long IDLE_MARK_MILLIS = 1_000;
 
   /** A copying tool may skip a file that grows, so none stays open for longer. */
-  private static final long FILE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  static final Duration FILE_TIME = Duration.ofMinutes(5);
+
+  /** Marks further apart have a pause of the backup or a step of its clock between them. */
+  private static final long MAX_MARK_STEP_MILLIS = 10_000;
 
   private static final long FILE_BYTES = 64L << 20;
+  private static final long MAX_BYTES_BEFORE_BASE = 64 << 10;
   private static final int MAX_WAITING_MARKS = 4_096;
 
   /** The place in the folder from which a base's later writes are kept. */
@@ -79,6 +84,7 @@ final class FolderWriter implements Closeable {
   private Mark mark = new Mark(0, 0, 0);
 
   private boolean dirty;
+  private long blocks;
   private long flushedNanos;
   private long createdNanos;
 
@@ -167,7 +173,7 @@ final class FolderWriter implements Closeable {
     long nowNanos = System.nanoTime();
     if (full || nowNanos - flushedNanos >= FLUSH_NANOS) {
       flush();
-      if (openFile().bytes() >= FILE_BYTES || nowNanos - createdNanos >= FILE_NANOS) {
+      if (openFile().bytes() >= FILE_BYTES || nowNanos - createdNanos >= FILE_TIME.toNanos()) {
         createFile(mark.receivedMillis(), "", null);
       }
     }
@@ -178,8 +184,8 @@ final class FolderWriter implements Closeable {
     if (next.version() < mark.version()) {
       return;
     }
-    if (elapsedMillis < 0) {
-      // The clock was set back. Times must not decrease within a file.
+    if (elapsedMillis < 0 || elapsedMillis > MAX_MARK_STEP_MILLIS) {
+      // Within a file, times must neither decrease nor jump: its span counts towards expiry.
       flush();
       long previousMillis = mark.receivedMillis();
       mark = next;
@@ -192,8 +198,8 @@ final class FolderWriter implements Closeable {
 
   /** Call this before a base is downloaded. */
   synchronized BaseStart startBase() throws IOException {
-    if (openFile().header().base() != null) {
-      // The previous base could not expire while its header is needed.
+    if (openFile().header().base() != null || openFile().bytes() > MAX_BYTES_BEFORE_BASE) {
+      // Neither the previous base nor the writes in this file could expire while it is needed.
       flush();
       createFile(mark.receivedMillis(), "", null);
     }
@@ -226,9 +232,13 @@ final class FolderWriter implements Closeable {
       return null;
     }
     flush();
+    openFile().checkInPlace();
+    while (Files.exists(folder.resolve(FileNames.base(number + 1)), LinkOption.NOFOLLOW_LINKS)) {
+      // An incomplete copy of a folder can have a base without the header that announces it.
+      createFile(mark.receivedMillis(), "", null);
+    }
     Path path = folder.resolve(FileNames.base(number + 1));
-    Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
-    SavedFile.fsync(path);
+    SavedFile.rename(unfinished, path);
     createFile(mark.receivedMillis(), "", base);
     return path;
   }
@@ -236,6 +246,20 @@ final class FolderWriter implements Closeable {
   /** Later headers say that the files with lower numbers have expired. */
   synchronized void expireBefore(long firstKept) {
     keptFrom = Math.max(keptFrom, firstKept);
+  }
+
+  /** As {@link #expireBefore}, and writes such a header now unless there is one. */
+  synchronized void announceExpiry(long firstKept) throws IOException {
+    expireBefore(firstKept);
+    if (openFile().header().keptFrom() < firstKept) {
+      flush();
+      createFile(mark.receivedMillis(), "", null);
+    }
+  }
+
+  /** How many blocks this writer has fsynced. */
+  synchronized long blocks() {
+    return blocks;
   }
 
   /** Fsyncs what has arrived. */
@@ -249,6 +273,7 @@ final class FolderWriter implements Closeable {
         throw failed;
       }
       dirty = false;
+      blocks++;
       flushedNanos = System.nanoTime();
     }
   }
@@ -269,6 +294,9 @@ final class FolderWriter implements Closeable {
             mark,
             base);
     try (previous) {
+      if (previous != null) {
+        previous.checkInPlace();
+      }
       file = BlockWriter.create(folder, header);
     } catch (IOException failed) {
       failure = failed;
@@ -288,7 +316,8 @@ final class FolderWriter implements Closeable {
     return Objects.requireNonNull(file);
   }
 
-  private void throwIfFailed() throws IOException {
+  /** Repeats the failure that has ended this writer, on whichever thread that was. */
+  synchronized void throwIfFailed() throws IOException {
     if (failure != null) {
       throw failure;
     }

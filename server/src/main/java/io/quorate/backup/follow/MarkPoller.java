@@ -19,13 +19,20 @@ final class MarkPoller implements AutoCloseable {
   private final Cluster cluster;
   private final LeaderStatus leader;
   private final FolderWriter writer;
+  private final FreeSpace space;
   private final WriteStream stream;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
-  MarkPoller(Cluster cluster, LeaderStatus leader, FolderWriter writer, WriteStream stream) {
+  MarkPoller(
+      Cluster cluster,
+      LeaderStatus leader,
+      FolderWriter writer,
+      FreeSpace space,
+      WriteStream stream) {
     this.cluster = cluster;
     this.leader = leader;
     this.writer = writer;
+    this.space = space;
     this.stream = stream;
   }
 
@@ -42,6 +49,7 @@ final class MarkPoller implements AutoCloseable {
         if (!status.isSameLeadership(leader)) {
           return;
         }
+        space.onCluster(status.nodes(), status.storeBytes());
         add(status);
       }
     } catch (ClusterException | IOException failed) {

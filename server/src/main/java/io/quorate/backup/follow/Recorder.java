@@ -6,7 +6,6 @@ import io.quorate.backup.cluster.LeaderStatus;
 import io.quorate.backup.cluster.Selection;
 import io.quorate.backup.cluster.WriteStream;
 import io.quorate.backup.cluster.WritesGoneException;
-import io.quorate.backup.folder.BaseFile;
 import io.quorate.backup.folder.Catalog;
 import io.quorate.backup.folder.FileHeader;
 import io.quorate.backup.folder.FileNames;
@@ -14,12 +13,15 @@ import io.quorate.backup.folder.Lineage;
 import io.quorate.backup.folder.Mark;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
+import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,19 +38,27 @@ public final class Recorder {
   /** A failover, or a burst of writes, passes sooner and needs no warning. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
+  /** How often the addresses are searched for a rejection while no write arrives. */
+  private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
+
   private static final int MAX_FOLLOWER_HEARTBEATS = 5;
 
   private final Path folder;
   private final Cluster cluster;
   private final Retention retention;
+  private final FreeSpace space;
   private final Reporter reporter;
+  private final RejectionTimer rejections = new RejectionTimer();
 
   private volatile boolean stopping;
 
   /** Whether a watch has been open. From then on, even a refusal may pass, as a new token does. */
   private boolean connected;
 
-  private long receivedNanos;
+  private long receivedNanos = System.nanoTime();
+
+  /** When the addresses were last searched for a rejection. */
+  private long searchedNanos = System.nanoTime();
 
   /** The leader that is known to have all of the run; null if the writer is new. */
   private @Nullable LeaderStatus checked;
@@ -58,11 +68,18 @@ public final class Recorder {
 
   /**
    * @param keep for how long every moment stays available
+   * @param minFree the bytes to leave free on the disk; empty to leave what the nodes may need
    */
-  public Recorder(Path folder, Cluster cluster, Duration keep, Reporter reporter) {
+  public Recorder(
+      Path folder, Cluster cluster, Duration keep, OptionalLong minFree, Reporter reporter) {
+    this(folder, cluster, keep, FreeSpace.of(folder, minFree), reporter);
+  }
+
+  Recorder(Path folder, Cluster cluster, Duration keep, FreeSpace space, Reporter reporter) {
     this.folder = folder;
     this.cluster = cluster;
     this.retention = new Retention(keep);
+    this.space = space;
     this.reporter = reporter;
   }
 
@@ -71,55 +88,96 @@ public final class Recorder {
     stopping = true;
   }
 
-  /** Records until it is stopped. Fails only for what no retry can cure. */
+  /**
+   * Records until it is stopped. Waits for a cluster that is unavailable and for a disk that is
+   * full, and fails for everything else.
+   */
   public void run() throws CommandException, InterruptedException {
-    while (!stopping) {
-      try (FolderLock lock = FolderLock.acquire(folder)) {
-        recordInto(lock.folder());
-      } catch (IOException failed) {
-        String line = "cannot write to " + folder + ": " + FileFailure.describe(failed);
-        if (!connected && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
-          throw CommandException.failed(line + "; name a folder that this user may write");
-        }
-        reporter.warn(Reporter.Topic.DISK, line + "; trying again");
-        Thread.sleep(DISK_PAUSE.toMillis());
-      }
-    }
-  }
-
-  private void recordInto(Path locked) throws CommandException, IOException, InterruptedException {
-    Files.deleteIfExists(locked.resolve(FileNames.UNFINISHED_BASE));
-    Catalog catalog = Catalog.read(locked);
-    checked = null;
-    damaged = catalog.lastDamage() != null;
-    BaseFile kept = retention.oldestNeeded(catalog, System.currentTimeMillis());
-    try (FolderWriter writer = new FolderWriter(catalog);
-        Bases bases = new Bases(locked, writer, cluster, retention, reporter)) {
-      writer.expireBefore(kept == null ? 0 : kept.base().firstFile());
-      bases.start();
+    try (FolderLock lock = FolderLock.acquire(folder)) {
       while (!stopping) {
-        bases.checkAlive();
-        followOrPause(writer, bases);
+        recordUntilDiskIsFull(lock);
       }
-      writer.flush();
     } catch (IOException failed) {
-      if (kept != null) {
-        // A full disk takes no header that calls files expired, so they go without one.
-        Retention.deleteBefore(catalog, kept, Long.MAX_VALUE, reporter);
-      }
-      throw failed;
+      throw CommandException.failed(
+          "cannot write to "
+              + folder
+              + ": "
+              + FileFailure.describe(failed)
+              + "; check the folder, its disk and its permissions, then start the backup again");
     }
   }
 
-  private void followOrPause(FolderWriter writer, Bases bases)
+  private void recordUntilDiskIsFull(FolderLock lock)
       throws CommandException, IOException, InterruptedException {
     try {
-      follow(writer, bases);
+      recordInto(lock);
+    } catch (IOException failed) {
+      if (!lock.isHeld()) {
+        throw CommandException.failed(
+            folder
+                + " is no longer the folder that the backup has locked: it or its "
+                + FileNames.LOCK
+                + " was moved, deleted or hidden by a mount; check the folder, then start the"
+                + " backup again");
+      }
+      if (!FileFailure.isNoSpace(failed)) {
+        throw failed;
+      }
+      reporter.warn(
+          Reporter.Topic.DISK,
+          "cannot write to " + folder + ": " + FileFailure.describe(failed) + "; trying again");
+      // The free space does not show a quota, so only this failure tells that files must go.
+      var cleaner = new Cleaner(lock, retention, space, reporter);
+      Catalog catalog = Catalog.read(folder);
+      if (cleaner.canMakeSpace(catalog)) {
+        cleaner.dropOldest(catalog, /* writer= */ null);
+      }
+      Thread.sleep(DISK_PAUSE.toMillis());
+    }
+  }
+
+  private void recordInto(FolderLock lock)
+      throws CommandException, IOException, InterruptedException {
+    lock.check();
+    requireReadableFiles();
+    Files.deleteIfExists(folder.resolve(FileNames.UNFINISHED_BASE));
+    Catalog catalog = Catalog.read(folder);
+    checked = null;
+    damaged = catalog.lastDamage() != null;
+    try (FolderWriter writer = new FolderWriter(catalog);
+        Bases bases = new Bases(lock, writer, cluster, retention, space, reporter)) {
+      bases.start();
+      while (!stopping) {
+        lock.check();
+        writer.throwIfFailed();
+        bases.checkAlive();
+        followOrPause(lock, writer, bases);
+      }
+      writer.flush();
+    }
+  }
+
+  /** Files of another user would pass for damage, and the backup would record a needless gap. */
+  private void requireReadableFiles() throws CommandException, IOException {
+    for (Path file : FileNames.list(folder)) {
+      String cause = FileFailure.whyUnreadable(file);
+      if (cause != null) {
+        throw CommandException.failed(
+            cause + "; make the files in " + folder + " readable for the backup's user");
+      }
+    }
+  }
+
+  private void followOrPause(FolderLock lock, FolderWriter writer, Bases bases)
+      throws CommandException, IOException, InterruptedException {
+    try {
+      follow(lock, writer, bases);
     } catch (ClusterException failed) {
       if (failed.isRefusal() && !connected) {
         throw failed.toCommandException();
       }
       writer.flush();
+      rejections.onFailure(causeOf(failed), System.nanoTime());
       if (!connected || System.nanoTime() - receivedNanos > QUIET_TIME.toNanos()) {
         reporter.warn(Reporter.Topic.CLUSTER, "waiting for the cluster: " + failed.line());
       }
@@ -127,33 +185,86 @@ public final class Recorder {
     }
   }
 
+  /** One node that is down must not hide that all others reject the backup. */
+  private ClusterException causeOf(ClusterException failed) {
+    long nowNanos = System.nanoTime();
+    if (!failed.isTransient()
+        || nowNanos - receivedNanos < SEARCH_INTERVAL.toNanos()
+        || nowNanos - searchedNanos < SEARCH_INTERVAL.toNanos()) {
+      return failed;
+    }
+    ClusterException rejection = cluster.findRejection();
+    searchedNanos = System.nanoTime();
+    return Objects.requireNonNullElse(rejection, failed);
+  }
+
   /** Records the writes of one watch connection. */
-  private void follow(FolderWriter writer, Bases bases)
+  private void follow(FolderLock lock, FolderWriter writer, Bases bases)
       throws ClusterException, CommandException, IOException, InterruptedException {
     LeaderStatus leader = cluster.findLeader();
     if (leader.clusterId().isEmpty()) {
       throw new ClusterException("its nodes have not agreed on a cluster ID yet");
     }
+    space.onCluster(leader.nodes(), leader.storeBytes());
     if (checked == null || !checked.isSameLeadership(leader)) {
-      adopt(leader, writer);
+      Lineage lineage = lineageOf(leader, writer, bases);
+      Mark mark = confirm(leader);
+      lock.check();
+      adopt(leader, lineage, mark, writer);
       checked = leader;
     }
+    if (!space.allowsWrites()) {
+      pauseForSpace(leader, writer);
+      return;
+    }
     try (WriteStream stream = watch(leader, writer);
-        MarkPoller poller = new MarkPoller(cluster, leader, writer, stream)) {
+        MarkPoller poller = new MarkPoller(cluster, leader, writer, space, stream)) {
       // A watch does not name its cluster, so the status is checked before and after it opens.
       writer.addMark(confirm(leader));
       connected = true;
+      rejections.onSuccess();
       reporter.following(writer.position());
       poller.start();
-      record(stream, leader, writer, bases);
+      record(stream, leader, lock, writer, bases);
     }
   }
 
-  /** Leaves a follower once that has closed the distance to the leader, or has nothing more. */
-  private void record(WriteStream stream, LeaderStatus leader, FolderWriter writer, Bases bases)
-      throws ClusterException, IOException {
+  private void pauseForSpace(LeaderStatus leader, FolderWriter writer)
+      throws IOException, InterruptedException {
+    writer.flush();
+    Revision end = writer.position();
+    if (space.borrower() == FreeSpace.Borrower.BASE && leader.mark().version() > end.version()) {
+      // The base waits for writes that do not fit, and would replace all their moments anyway.
+      String gap = "the disk had no space for the writes";
+      writer.beginRun(leader.clusterId(), writer.lineage(), leader.mark(), gap);
+      space.lendTo(FreeSpace.Borrower.BASE_AND_WRITES);
+      reporter.gap(end, gap);
+      return;
+    }
+    rejections.onSuccess();
+    reporter.warn(
+        Reporter.Topic.DISK,
+        "the backup pauses after "
+            + end
+            + ", and may miss writes: No space left on the disk of "
+            + folder
+            + " beyond "
+            + space.describeReserve()
+            + "; "
+            + space.remedy());
+    Thread.sleep(DISK_PAUSE.toMillis());
+  }
+
+  /**
+   * Returns once the disk has no more space. Leaves a follower once that has closed the distance to
+   * the leader, or has nothing more.
+   */
+  private void record(
+      WriteStream stream, LeaderStatus leader, FolderLock lock, FolderWriter writer, Bases bases)
+      throws ClusterException, CommandException, IOException {
     boolean atFollower = !stream.node().equals(leader.contact().url());
     int heartbeats = 0;
+    long checkedBlocks = writer.blocks();
     while (!stopping) {
       WriteStream.Step step = stream.next();
       if (step.position().epoch() > leader.epoch()) {
@@ -168,10 +279,18 @@ public final class Recorder {
         return;
       }
       checkHealth(writer, bases);
+      long blocks = writer.blocks();
+      if (blocks != checkedBlocks) {
+        checkedBlocks = blocks;
+        lock.check();
+        if (!space.allowsWrites()) {
+          return;
+        }
+      }
     }
   }
 
-  private void checkHealth(FolderWriter writer, Bases bases) {
+  private void checkHealth(FolderWriter writer, Bases bases) throws CommandException, IOException {
     bases.checkAlive();
     long lagMillis = writer.lagMillis();
     if (lagMillis > QUIET_TIME.toMillis()) {
@@ -193,10 +312,8 @@ public final class Recorder {
   }
 
   /** Continues the run under a new leader, or else begins another. */
-  private void adopt(LeaderStatus leader, FolderWriter writer)
-      throws ClusterException, CommandException, IOException {
-    Lineage lineage = lineageOf(leader, writer);
-    Mark mark = confirm(leader);
+  private void adopt(LeaderStatus leader, Lineage lineage, Mark mark, FolderWriter writer)
+      throws CommandException, IOException {
     FileHeader.Origin origin = writer.origin();
     if (origin == null) {
       writer.beginRun(leader.clusterId(), lineage, mark, "the backup began");
@@ -213,9 +330,12 @@ public final class Recorder {
   }
 
   /** A node sends only two snapshots at once, which must not keep a known leader's writes away. */
-  private Lineage lineageOf(LeaderStatus leader, FolderWriter writer) throws ClusterException {
+  private Lineage lineageOf(LeaderStatus leader, FolderWriter writer, Bases bases)
+      throws ClusterException {
     try {
-      return cluster.lineage(leader);
+      SnapshotFile.Head head = cluster.snapshotHead(leader);
+      bases.onNewLeader(head);
+      return Lineage.of(head.state().epochState());
     } catch (ClusterException failed) {
       FileHeader.Origin known = writer.origin();
       if (failed.isRefusal()
@@ -259,7 +379,7 @@ public final class Recorder {
   private WriteStream watch(LeaderStatus leader, FolderWriter writer)
       throws ClusterException, IOException, InterruptedException {
     try {
-      return cluster.watch(leader, writer.position(), Selection.ALL);
+      return cluster.watchAllPersistently(leader, writer.position());
     } catch (WritesGoneException gone) {
       String gap = "the nodes no longer had the writes that the backup had missed";
       Revision end = writer.position();

@@ -1,10 +1,12 @@
 package io.quorate.backup.follow;
 
+import io.quorate.backup.past.Times;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ public final class Reporter {
   enum Topic {
     CLUSTER,
     DISK,
+    DROPPED,
     LAG,
     BASE,
     DAMAGE
@@ -65,6 +68,22 @@ public final class Reporter {
         "expired",
         "deleted " + files + (files == 1 ? " expired file" : " expired files"),
         out -> out.writeNumberField("files", files));
+  }
+
+  /** Moments within {@code --keep} were given up for space. */
+  void dropped(int files, Revision before, long beforeMillis) {
+    print(
+        "dropped",
+        "gave up the moments before "
+            + before
+            + " at "
+            + Times.format(beforeMillis, ZoneId.systemDefault())
+            + ", for lack of space",
+        out -> {
+          out.writeNumberField("files", files);
+          out.writeStringField("before", before.toString());
+          out.writeNumberField("before_ms", beforeMillis);
+        });
   }
 
   synchronized void warn(Topic topic, String line) {

@@ -2,18 +2,23 @@ package io.quorate.backup.follow;
 
 import io.quorate.backup.folder.BaseFile;
 import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.DamagedFileException;
+import io.quorate.backup.folder.FileHeader;
 import io.quorate.backup.folder.FileNames;
 import io.quorate.backup.folder.RecordedRun;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.quorate.backup.folder.WritesFile;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * Decides when a folder needs a new base, and deletes the files that no recent moment needs.
+ * Decides when a folder needs a new base, and which files no recent moment needs.
+ *
+ * <p>A file's age is the time for which the backup has recorded since. By the wall clock, one start
+ * with a clock that is ahead would expire the whole folder, and its own files would stay until that
+ * time has come.
  *
  * @param keep for how long every moment stays available
  */
@@ -29,64 +34,73 @@ record Retention(Duration keep) {
 
   private static final long MIN_WRITE_BYTES = 256L << 20;
 
+  /** A file that spans more has a step of the clock inside, as release 1.5 wrote them. */
+  private static final Duration MAX_FILE_SPAN = FolderWriter.FILE_TIME.plusMinutes(1);
+
   Duration baseInterval() {
     Duration share = keep.dividedBy(BASES_PER_KEEP);
     return share.compareTo(MAX_BASE_INTERVAL) < 0 ? share : MAX_BASE_INTERVAL;
   }
 
+  /** The wall clock suffices here, because a base that is taken too early does no harm. */
   boolean needsBase(RecordedRun run, long nowMillis) {
     if (run.bases().isEmpty()) {
       return true;
     }
     BaseFile newest = run.bases().get(run.bases().size() - 1);
+    if (lastAnnouncedBase(run, Long.MAX_VALUE) > FileNames.number(newest.path())) {
+      return true; // a later base is unusable
+    }
     long writeBytes = run.bytesBetween(newest.version(), Long.MAX_VALUE);
     return Math.abs(nowMillis - newest.millis()) >= baseInterval().toMillis()
         || writeBytes > Math.max(MIN_WRITE_BYTES, WRITES_PER_BASE * newest.base().bytes());
   }
 
-  /** The oldest base that a recent moment needs, or else the newest; null if there is none. */
-  @Nullable BaseFile oldestNeeded(Catalog catalog, long nowMillis) {
-    BaseFile newest = null;
+  /** The bases before which all moments have expired, newest first. */
+  List<BaseFile> basesAfterExpiredMoments(Catalog catalog) {
+    Map<Long, Long> ages = agesOfFiles(catalog);
+    List<BaseFile> found = new ArrayList<>();
     for (RecordedRun run : catalog.runs()) {
-      List<BaseFile> bases = run.bases();
-      for (int i = 0; i < bases.size(); i++) {
-        newest = bases.get(i);
-        long neededUntil =
-            i + 1 < bases.size() ? bases.get(i + 1).millis() : run.lastMark().receivedMillis();
-        if (neededUntil >= nowMillis - keep.toMillis()) {
-          return newest;
+      for (BaseFile base : run.bases()) {
+        long number = FileNames.number(base.path());
+        // Before its first base a run has no moments, so the earlier ones end where it begins.
+        long end =
+            lastAnnouncedBase(run, number) == 0 ? run.files().get(0).header().number() : number;
+        if (Objects.requireNonNull(ages.get(end)) > keep.toMillis()) {
+          found.add(0, base);
         }
       }
     }
-    return newest;
+    return found;
   }
 
-  /**
-   * Deletes the files that this base replaces, unless the base is damaged.
-   *
-   * @param limit files with this number or a higher one stay
-   * @return false if the base is damaged
-   */
-  static boolean deleteBefore(Catalog catalog, BaseFile kept, long limit, Reporter reporter)
-      throws IOException {
-    long firstKept = Math.min(limit, kept.base().firstFile());
-    List<Path> expired =
-        FileNames.list(catalog.folder()).stream()
-            .filter(file -> FileNames.number(file) < firstKept)
-            .toList();
-    if (expired.isEmpty()) {
-      return true;
+  /** The number of the run's last base before a number, usable or not; 0 if there is none. */
+  private static long lastAnnouncedBase(RecordedRun run, long before) {
+    return run.files().stream()
+        .map(WritesFile::header)
+        .filter(header -> header.base() != null && header.number() < before)
+        .mapToLong(FileHeader::number)
+        .max()
+        .orElse(0);
+  }
+
+  /** For each file's number, how many milliseconds were recorded since that file began. */
+  private static Map<Long, Long> agesOfFiles(Catalog catalog) {
+    Map<Long, Long> ages = new HashMap<>();
+    long ageMillis = 0;
+    for (int r = catalog.runs().size() - 1; r >= 0; r--) {
+      RecordedRun run = catalog.runs().get(r);
+      long endMillis = run.lastMark().receivedMillis();
+      for (int f = run.files().size() - 1; f >= 0; f--) {
+        FileHeader header = run.files().get(f).header();
+        long spanMillis = endMillis - header.mark().receivedMillis();
+        if (spanMillis > 0 && spanMillis <= MAX_FILE_SPAN.toMillis()) {
+          ageMillis += spanMillis;
+        }
+        ages.put(header.number(), ageMillis);
+        endMillis = header.previous().markMillis();
+      }
     }
-    try {
-      kept.verify(bytes -> {});
-    } catch (DamagedFileException damaged) {
-      reporter.warn(Reporter.Topic.DAMAGE, damaged.line() + "; the files before it are kept");
-      return false;
-    }
-    for (Path file : expired) {
-      Files.deleteIfExists(file);
-    }
-    reporter.expired(expired.size());
-    return true;
+    return ages;
   }
 }

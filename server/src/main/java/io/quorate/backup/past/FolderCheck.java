@@ -69,6 +69,7 @@ public final class FolderCheck {
 
   /** Also reads every byte. */
   public void readAll(Progress progress) {
+    problems.addAll(catalog.replacedBases());
     long total = 0;
     for (RecordedRun run : catalog.runs()) {
       total += run.files().stream().mapToLong(WritesFile::end).sum();
@@ -98,6 +99,18 @@ public final class FolderCheck {
     boolean expired = number < catalog.keptFrom() && damage.isMissing();
     if (!expired) {
       problems.add(damage.line());
+    }
+  }
+
+  /** Also requires that a restore without a moment would work, which needs a base after a gap. */
+  public void requireRestorableEnd() {
+    RecordedRun last = catalog.lastRun();
+    if (last != null && last.bases().isEmpty() && !covered.isEmpty()) {
+      problems.add(
+          catalog.folder()
+              + " has no usable base for the writes after "
+              + last.start()
+              + "; check that its backup runs, and see its messages");
     }
   }
 

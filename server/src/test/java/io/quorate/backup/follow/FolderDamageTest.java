@@ -114,7 +114,11 @@ final class FolderDamageTest {
       byte[] foreign = Files.readAllBytes(otherPath.resolve(file.getKey().getFileName()));
       if (!Arrays.equals(foreign, file.getValue())) {
         Files.write(file.getKey(), foreign);
-        assertThat(refusedRevisions(file.getKey())).isPositive();
+        int refused = refusedRevisions(file.getKey());
+        if (refused == 0) {
+          // An earlier base has stood in, and every state was right.
+          assertReported(file.getKey());
+        }
         Files.write(file.getKey(), file.getValue());
       }
     }
@@ -131,6 +135,32 @@ final class FolderDamageTest {
   void earlierBaseStandsInForARemovedOne() throws Exception {
     Files.delete(Catalog.read(path).runs().get(0).bases().get(1).path());
     assertThat(RecordedFolder.values(folder.at("2.5"))).isEqualTo(Map.of("a", "2", "c", "3"));
+  }
+
+  @Test
+  void probeFindsATruncatedBaseUntilALaterOneBridgesIt() throws Exception {
+    Path base = Catalog.read(path).bases().get(1).path();
+    Files.write(base, Arrays.copyOf(Files.readAllBytes(base), 100));
+    assertThat(RunningBackup.probe(path)).singleElement().asString().contains(base.toString());
+
+    folder.resume();
+    folder.base(3_000);
+    folder.close();
+
+    assertThat(RunningBackup.probe(path)).isEmpty();
+    assertThat(refusedRevisions(base)).isZero();
+    assertReported(base);
+  }
+
+  @Test
+  void probeFailsWhileTheWritesAfterAGapHaveNoBase() throws Exception {
+    folder.resume();
+    folder.beginRun(3_000);
+    assertThat(RunningBackup.probe(path)).singleElement().asString().contains("no usable base");
+
+    folder.base(3_100);
+    folder.close();
+    assertThat(RunningBackup.probe(path)).isEmpty();
   }
 
   @Test

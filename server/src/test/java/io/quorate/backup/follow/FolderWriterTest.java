@@ -123,6 +123,21 @@ final class FolderWriterTest {
   }
 
   @Test
+  void existingFileOfWritesIsNeverReplaced() throws Exception {
+    Path existing = Files.writeString(path.resolve(FileNames.writes(3)), "another backup's");
+    assertThatThrownBy(folder::failOver).hasMessageContaining("has created " + existing);
+    assertThat(existing).hasContent("another backup's");
+  }
+
+  @Test
+  void baseSkipsTheNumberOfAnExistingOne() throws Exception {
+    Path existing = Files.writeString(path.resolve(FileNames.base(4)), "an incomplete copy's");
+    assertThat(folder.base(2_000)).hasFileName(FileNames.base(5));
+    assertThat(existing).hasContent("an incomplete copy's");
+    assertThat(folder.verify().problems()).isEmpty();
+  }
+
+  @Test
   void secondCommandCannotLockTheFolder() throws Exception {
     try (FolderLock first = FolderLock.acquire(path)) {
       assertThatThrownBy(() -> FolderLock.acquire(first.folder()))

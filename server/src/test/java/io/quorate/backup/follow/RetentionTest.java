@@ -3,7 +3,6 @@ package io.quorate.backup.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.folder.BaseFile;
 import io.quorate.backup.folder.Catalog;
 import io.quorate.backup.folder.RecordedRun;
 import io.quorate.command.JsonOption;
@@ -12,12 +11,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RetentionTest {
+  private static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
+  private static final long MARK_MILLIS = 5_000;
+
   private final Retention retention = new Retention(Duration.ofSeconds(40));
 
   @TempDir Path path;
@@ -44,12 +49,12 @@ final class RetentionTest {
 
   @Test
   void keepsTheBaseBeforeTheOldestKeptMoment() throws Exception {
-    assertThat(expireAt(60_000)).isTrue();
+    recordAndExpire(30_000, 60_000);
     assertThat(first).exists();
 
-    assertThat(expireAt(65_000)).isTrue();
+    recordAndExpire(60_000, 65_000);
     assertThat(first).doesNotExist();
-    assertThat(RecordedFolder.values(folder.atTime(25_000))).isEqualTo(Map.of("a", "1"));
+    assertThat(RecordedFolder.values(folder.atTime(20_000))).isEqualTo(Map.of("a", "1"));
     assertThatThrownBy(() -> folder.at("1.0")).hasMessageContaining("before the earliest");
     assertThat(folder.verify().problems()).isEmpty();
   }
@@ -57,7 +62,7 @@ final class RetentionTest {
   @Test
   void neverDeletesTheLastBase() throws Exception {
     folder.beginRun(1_000_000);
-    assertThat(expireAt(9_000_000)).isTrue();
+    recordAndExpire(1_000_000, 1_100_000);
     assertThat(second).doesNotExist();
     assertThat(RecordedFolder.values(folder.at("1.2"))).isEqualTo(Map.of("a", "2"));
   }
@@ -67,15 +72,49 @@ final class RetentionTest {
     byte[] bytes = Files.readAllBytes(third);
     bytes[bytes.length - 30] ^= 1;
     Files.write(third, bytes);
-    assertThat(expireAt(9_000_000)).isFalse();
+    recordAndExpire(30_000, 130_000);
     assertThat(second).exists();
+  }
+
+  @Test
+  void filesOfAnUnusableBaseDoNotExpireEarly() throws Exception {
+    Files.write(first, new byte[0]);
+    recordAndExpire(30_000, 60_000);
+    assertThat(first).exists();
   }
 
   @Test
   void leavesOtherFilesAlone() throws Exception {
     Path foreign = Files.createFile(path.resolve("0000000001.notes"));
-    assertThat(expireAt(9_000_000)).isTrue();
+    recordAndExpire(30_000, 130_000);
+    assertThat(first).doesNotExist();
     assertThat(foreign).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {70_000, YEAR_MILLIS})
+  void clockThatIsAheadExpiresNothingEarly(long aheadMillis) throws Exception {
+    folder.base(aheadMillis);
+    recordAndExpire(aheadMillis, aheadMillis + 10_000);
+    assertThat(first).exists();
+  }
+
+  @Test
+  void filesExpireOnTimeAfterTheClockIsCorrected() throws Exception {
+    Path ahead = folder.base(YEAR_MILLIS);
+    Path corrected = folder.base(40_000);
+    recordAndExpire(40_000, 80_000);
+    assertThat(ahead).exists();
+
+    recordAndExpire(80_000, 85_000);
+    assertThat(ahead).doesNotExist();
+    assertThat(corrected).exists();
+  }
+
+  @Test
+  void baseIsDueOnceTheLastIsUnusableHoweverRecentTheOneBefore() throws Exception {
+    Files.write(third, new byte[0]);
+    assertThat(retention.needsBase(run(), 20_000)).isTrue();
   }
 
   @Test
@@ -91,11 +130,19 @@ final class RetentionTest {
     return Objects.requireNonNull(Catalog.read(path).lastRun());
   }
 
-  private boolean expireAt(long millis) throws Exception {
-    BaseFile kept = Objects.requireNonNull(retention.oldestNeeded(Catalog.read(path), millis));
-    folder.writer().expireBefore(kept.base().firstFile());
-    folder.failOver();
-    var reporter = new Reporter(RecordedFolder.SILENT, new JsonOption());
-    return Retention.deleteBefore(Catalog.read(path), kept, Long.MAX_VALUE, reporter);
+  /** Records the marks after one time and through another, and then deletes what has expired. */
+  private void recordAndExpire(long fromMillis, long toMillis) throws Exception {
+    for (long millis = fromMillis + MARK_MILLIS; millis <= toMillis; millis += MARK_MILLIS) {
+      folder.mark(millis);
+    }
+    try (FolderLock lock = FolderLock.acquire(path)) {
+      var reporter = new Reporter(RecordedFolder.SILENT, new JsonOption());
+      var cleaner = new Cleaner(lock, retention, FreeSpace.of(path, OptionalLong.of(0)), reporter);
+      cleaner.expire(Catalog.read(path), folder.writer());
+      // Two headers have to announce the expiry.
+      folder.failOver();
+      folder.failOver();
+      cleaner.expire(Catalog.read(path), folder.writer());
+    }
   }
 }
