@@ -3,6 +3,7 @@ package io.quorate.it.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.it.support.process.ProcessSignals;
 import io.quorate.it.support.util.ClassCache;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
@@ -61,6 +62,15 @@ final class BackupProcess {
 
   boolean isRunning() {
     return process.isAlive();
+  }
+
+  /** Freezes the process, as a suspended machine does. */
+  void pause() {
+    ProcessSignals.stop("the backup", process);
+  }
+
+  void resume() {
+    ProcessSignals.send("CONT", process);
   }
 
   /** Sends SIGKILL, and waits until the process has exited. */

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.command.ExitStatus;
 import io.quorate.command.LoopbackPort;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.cluster.Cluster;
@@ -41,13 +42,20 @@ final class Commands {
    * command says to run it again. No other failure is retried.
    */
   static CommandRun runUnderOneLeader(Cluster cluster, Object... arguments) {
+    return runUnderOneLeader(cluster, variables(cluster.nodes()), List.of(arguments));
+  }
+
+  static CommandRun runUnderOneLeader(
+      Cluster cluster, Map<String, String> variables, List<?> arguments) {
     return Eventually.present(
         "a run without an election",
         () -> {
           long epoch = Leadership.epochOf(cluster.awaitLeader().leader());
-          CommandRun run = run(cluster.nodes(), arguments);
+          CommandRun run = CommandRun.of(variables, texts(arguments.toArray()));
           boolean counts =
-              run.exitStatus() == 0 || Leadership.epochOf(cluster.awaitLeader().leader()) == epoch;
+              run.exitStatus() == 0
+                  || run.exitStatus() == ExitStatus.NOT_FOUND
+                  || Leadership.epochOf(cluster.awaitLeader().leader()) == epoch;
           return counts ? run : null;
         });
   }

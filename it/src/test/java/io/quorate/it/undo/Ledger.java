@@ -4,6 +4,8 @@ import static java.util.Comparator.comparing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.Revision;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,9 @@ final class Ledger {
    * @param absent the revision of a write that required them to be absent
    */
   record Expiry(Set<String> keys, Revision present, Revision absent) {}
+
+  /** The state at a time may lack the writes of this period before it. */
+  static final Duration TIME_TOLERANCE = Duration.ofSeconds(5);
 
   private final List<Write> writes = new ArrayList<>();
   private final List<Expiry> expiries = new ArrayList<>();
@@ -91,6 +96,24 @@ final class Ledger {
     assertThat(actual).as("the state at %s", revision).containsExactlyInAnyOrderEntriesOf(expected);
   }
 
+  /**
+   * Asserts that this revision may stand for a time: it has no write that was sent later, and every
+   * write that was confirmed well before.
+   */
+  void assertRevisionAt(Instant time, Revision revision) {
+    for (Write write : writes()) {
+      if (write.last().isAfter(revision)) {
+        assertThat(Instant.ofEpochMilli(write.span().confirmedMillis()))
+            .as("the time of %s, which revision %s for %s lacks", write.last(), revision, time)
+            .isAfterOrEqualTo(time.minus(TIME_TOLERANCE));
+      } else {
+        assertThat(Instant.ofEpochMilli(write.span().sentMillis()))
+            .as("the time of %s, which revision %s for %s has", write.last(), revision, time)
+            .isBeforeOrEqualTo(time);
+      }
+    }
+  }
+
   /** The state after the last whole write up to this revision, with keys that may still live. */
   Map<String, Value> stateAt(Revision revision) {
     Map<String, Value> state = new TreeMap<>();
@@ -125,6 +148,27 @@ final class Ledger {
       }
     }
     return reverted;
+  }
+
+  /** The state in which every key of this prefix is as it was at the revision. */
+  Map<String, Value> whollyRevertedTo(Revision revision, String prefix, Map<String, Value> now) {
+    Map<String, Value> reverted = stateAt(revision);
+    reverted.keySet().removeIf(key -> !key.startsWith(prefix));
+    now.forEach(
+        (key, value) -> {
+          if (!key.startsWith(prefix)) {
+            reverted.put(key, value);
+          }
+        });
+    return reverted;
+  }
+
+  /** The keys of this prefix that had a value at the revision, and have another or none now. */
+  Set<String> keysNotBack(Revision revision, String prefix, Map<String, Value> now) {
+    Map<String, Value> then = stateAt(revision);
+    then.entrySet().removeAll(now.entrySet());
+    then.keySet().removeIf(key -> !key.startsWith(prefix));
+    return then.keySet();
   }
 
   private static boolean isPlainOrAbsent(Map<String, Value> state, String key) {

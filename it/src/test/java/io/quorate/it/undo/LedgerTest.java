@@ -8,6 +8,7 @@ import io.quorate.it.undo.Ledger.Change;
 import io.quorate.it.undo.Ledger.Expiry;
 import io.quorate.it.undo.Ledger.Span;
 import io.quorate.it.undo.Ledger.Write;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +75,25 @@ final class LedgerTest {
         .isEqualTo(Map.of("a", NEW, "b", OLD));
     assertThat(ledger.revertedTo(at(7), "", Map.of("a", LEASE, "b", OLD)))
         .isEqualTo(Map.of("a", LEASE));
+  }
+
+  @Test
+  void keyThatARevertHasLeftIsFound() {
+    Map<String, Value> now = Map.of("a", LEASE, "b", NEW, "c", OLD);
+    assertThat(ledger.keysNotBack(at(3), "", now)).containsExactly("a");
+    assertThat(ledger.whollyRevertedTo(at(3), "a", now))
+        .isEqualTo(Map.of("a", NEW, "b", NEW, "c", OLD));
+  }
+
+  @Test
+  void revisionThatIsTooOldOrTooNewForATimeIsFound() {
+    ledger.add(new Write(List.of(new Change(at(13), "a", NEW)), new Span(10_000, 10_100)));
+    ledger.assertRevisionAt(Instant.ofEpochMilli(15_100), at(12));
+    ledger.assertRevisionAt(Instant.ofEpochMilli(10_000), at(13));
+    assertThatThrownBy(() -> ledger.assertRevisionAt(Instant.ofEpochMilli(15_101), at(12)))
+        .isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> ledger.assertRevisionAt(Instant.ofEpochMilli(9_999), at(13)))
+        .isInstanceOf(AssertionError.class);
   }
 
   private void assertFound(long version, Map<String, Value> wrong) {

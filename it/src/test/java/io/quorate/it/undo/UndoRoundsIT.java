@@ -12,57 +12,73 @@ import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
-import io.quorate.it.support.process.DiskDirectory;
-import io.quorate.it.support.process.ProcessNode;
-import io.quorate.it.support.util.CommandRun;
+import io.quorate.it.support.process.FakeWallClock;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.Unchecked;
 import io.quorate.it.support.workload.LoadThreads;
 import io.quorate.it.undo.Ledger.Change;
 import io.quorate.it.undo.Ledger.Expiry;
 import io.quorate.it.undo.Ledger.Span;
 import io.quorate.it.undo.Ledger.Write;
+import io.quorate.it.undo.Restores.Interruption;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Kills leaders and the backup while clients send every kind of write, and then compares earlier
- * states with the clients' {@link Ledger}. {@code -Dquorate.rounds} sets the number of kills, and
- * {@code -Dquorate.seed} repeats the random choices.
+ * Kills leaders, and kills or pauses the backup or moves its clock, while clients send every kind
+ * of write. Then compares earlier states, interrupted restores, reverts and their undo commands
+ * with the clients' {@link Ledger}. {@code -Dquorate.rounds} sets the number of faults, and {@code
+ * -Dquorate.seed} repeats the random choices.
  */
 @Tag("tls")
 final class UndoRoundsIT {
 
-  private static final int ROUNDS_PER_CLUSTER = 12;
+  private static final int ROUNDS_PER_CLUSTER = 14;
   private static final int CLIENTS = 4;
   private static final int MIN_WRITES = 20;
   private static final int MAX_WRITES = 200;
 
   // The number of checks for each cluster.
   private static final int EXPORTS = 20;
-  private static final int RESTORES = 2;
   private static final int REVERTS = 6;
   private static final int HISTORIES = 4;
   private static final int TIMES = 5;
 
-  /** Who is killed in a round. */
-  private enum Victims {
-    LEADER,
-    BACKUP,
-    /** The backup, which restarts only after a failover. */
-    BACKUP_THEN_LEADER,
-    /** The leader, and the backup while it looks for another node. */
-    LEADER_THEN_BACKUP
+  /** Long enough that the state before a fault cannot pass for the state at its end. */
+  private static final Duration LONG_FAULT = Ledger.TIME_TOLERANCE.plusMillis(500);
+
+  /** The clock moves by multiples of this. Certificates are valid from an hour ago. */
+  private static final Duration CLOCK_STEP = Duration.ofMinutes(30);
+
+  private static final int MAX_CLOCK_STEPS = 10;
+
+  /** What happens in a round. */
+  private enum Fault {
+    LEADER_KILLED,
+    BACKUP_KILLED,
+    /** The backup restarts only after a failover. */
+    BACKUP_THEN_LEADER_KILLED,
+    /** The backup is killed while it looks for another node. */
+    LEADER_THEN_BACKUP_KILLED,
+    BACKUP_PAUSED,
+    CLOCK_AHEAD,
+    CLOCK_BEHIND
   }
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -70,32 +86,45 @@ final class UndoRoundsIT {
 
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS)
-  void earlierStatesEqualTheClientsRecordWhoeverIsKilled() {
+  void earlierStatesEqualTheClientsRecordAfterEveryFault() {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
-    int rounds = Integer.getInteger("quorate.rounds", Victims.values().length);
+    int rounds = Integer.getInteger("quorate.rounds", Fault.values().length);
     System.out.println("seed of the rounds: " + seed + " (-Dquorate.seed), rounds: " + rounds);
     SplittableRandom random = new SplittableRandom(seed);
+    FakeWallClock clock =
+        FakeWallClock.create(Unchecked.get(() -> Files.createDirectories(nodes.directory())));
     for (int done = 0; done < rounds; done += ROUNDS_PER_CLUSTER) {
-      new Trial("from-round-" + (done + 1), random.split())
+      new Trial("from-round-" + (done + 1), random.split(), clock)
           .run(Math.min(ROUNDS_PER_CLUSTER, rounds - done));
     }
   }
 
   /** Some rounds with one cluster and one folder, and their checks. */
   private final class Trial {
-    private final String name;
     private final SplittableRandom random;
     private final Path directory;
     private final Cluster cluster;
     private final BackupFolder folder;
     private final Ledger ledger = new Ledger();
+    private final FakeWallClock clock;
+    private final TimeProbes times;
 
-    Trial(String name, SplittableRandom random) {
-      this.name = name;
+    /** The end of each fault, where a backup is most likely to be wrong, and one later time. */
+    private final List<Instant> probedTimes = new ArrayList<>();
+
+    private final List<Instant> clockMoves = new ArrayList<>();
+
+    Trial(String name, SplittableRandom random, FakeWallClock clock) {
       this.random = random;
+      this.clock = clock;
       directory = nodes.directory().resolve(name);
-      cluster = nodes.processesOn(directory, ClusterPlan.withDisks(2).withElections());
+      ClusterPlan plan =
+          ClusterPlan.withDisks(2)
+              .withElections()
+              .everywhere("BACKLOG_BYTES", Integer.toString(Reverts.HISTORY_BYTES));
+      cluster = nodes.processesOn(directory, plan);
       folder = new BackupFolder(directory.resolve("backups"));
+      times = new TimeProbes(folder, directory);
     }
 
     void run(int rounds) {
@@ -108,55 +137,121 @@ final class UndoRoundsIT {
         }
         try {
           awaitWrites();
-          backup = backups.start(folder, cluster.nodes());
+          backup = startBackup();
           base = folder.awaitBase();
-          List<Victims> left = new ArrayList<>();
+          List<Fault> left = new ArrayList<>();
           for (int round = 1; round <= rounds; round++) {
             if (left.isEmpty()) {
-              left.addAll(List.of(Victims.values()));
+              left.addAll(List.of(Fault.values()));
             }
             backup = round(left.remove(random.nextInt(left.size())), backup);
           }
           awaitWrites();
+          // Whatever has happened before, a backup that runs undisturbed accepts times again.
+          probedTimes.add(
+              Eventually.present("a recent time that is accepted", this::probeRecentTime));
         } finally {
           load.requestStop();
           load.await(LedgerClient.RETRY_LIMIT);
         }
       }
       folder.awaitWrite(ledger.newest());
-      check(base);
+      awaitTimeOfLastWrite();
       backup.stop();
+      check(base);
       cluster.nodes().forEach(NodeHandle::kill);
     }
 
+    private BackupProcess startBackup() {
+      Map<String, String> variables = Commands.variables(cluster.nodes());
+      variables.putAll(clock.variables());
+      return backups.start(folder, variables);
+    }
+
     /** Returns the backup that runs after the round. */
-    private BackupProcess round(Victims victims, BackupProcess backup) {
+    private BackupProcess round(Fault fault, BackupProcess backup) {
       awaitWrites();
       assertThat(backup.isRunning()).as("the backup runs").isTrue();
       NodeHandle leader = cluster.awaitSettled().leader();
-      System.out.println("killing " + victims + " at " + ledger.newest());
-      switch (victims) {
-        case LEADER -> leader.kill();
-        case BACKUP -> backup.kill();
-        case BACKUP_THEN_LEADER -> {
-          backup.kill();
-          awaitWrites();
-          leader.kill();
-        }
-        case LEADER_THEN_BACKUP -> {
-          leader.kill();
-          backup.kill();
-        }
-      }
+      System.out.println(fault + " at " + ledger.newest());
+      inject(fault, leader, backup);
       awaitWrites();
-      BackupProcess next =
-          victims == Victims.LEADER ? backup : backups.start(folder, cluster.nodes());
+      Instant end = Instant.now();
+      probedTimes.add(end);
+      switch (fault) {
+        case BACKUP_PAUSED -> backup.resume();
+        case CLOCK_AHEAD, CLOCK_BEHIND -> moveClock(0);
+        default -> {}
+      }
+      BackupProcess next = backup.isRunning() ? backup : restart(fault);
       // A restarted node may have a shorter history, so the next round waits for the backup.
       folder.awaitWrite(ledger.newest());
       if (!leader.isRunning()) {
         leader.start();
       }
+      times.probe(end);
       return next;
+    }
+
+    private BackupProcess restart(Fault fault) {
+      assertThat(fault)
+          .as("the fault after which the backup has exited")
+          .isIn(
+              Fault.BACKUP_KILLED,
+              Fault.BACKUP_THEN_LEADER_KILLED,
+              Fault.LEADER_THEN_BACKUP_KILLED);
+      return startBackup();
+    }
+
+    private void inject(Fault fault, NodeHandle leader, BackupProcess backup) {
+      switch (fault) {
+        case LEADER_KILLED -> leader.kill();
+        case BACKUP_KILLED -> backup.kill();
+        case BACKUP_THEN_LEADER_KILLED -> {
+          backup.kill();
+          awaitWrites();
+          leader.kill();
+        }
+        case LEADER_THEN_BACKUP_KILLED -> {
+          leader.kill();
+          backup.kill();
+        }
+        case BACKUP_PAUSED -> {
+          backup.pause();
+          LockSupport.parkNanos(LONG_FAULT.toNanos());
+        }
+        case CLOCK_AHEAD -> {
+          moveClock(random.nextInt(1, MAX_CLOCK_STEPS + 1));
+          LockSupport.parkNanos(LONG_FAULT.toNanos());
+        }
+        case CLOCK_BEHIND -> moveClock(-1);
+      }
+    }
+
+    /** Sets the backup's clock this many steps ahead of the right time. */
+    private void moveClock(int steps) {
+      clock.set(steps * CLOCK_STEP.toSeconds());
+      clockMoves.add(Instant.now());
+    }
+
+    private boolean isNearClockMove(Span span) {
+      Instant sent = Instant.ofEpochMilli(span.sentMillis());
+      return clockMoves.stream()
+          .anyMatch(move -> Duration.between(move, sent).abs().compareTo(LONG_FAULT) < 0);
+    }
+
+    private void awaitTimeOfLastWrite() {
+      List<Write> writes = ledger.writes();
+      String key = writes.get(writes.size() - 1).changes().get(0).key();
+      Eventually.asserted(
+          () -> assertThat(folder.history(key)).last().matches(row -> row.has("latest_ms")));
+    }
+
+    /** Null if the time is refused. */
+    private @Nullable Instant probeRecentTime() {
+      Instant time = Instant.now();
+      folder.awaitWrite(ledger.newest());
+      return times.probe(time) ? time : null;
     }
 
     private void awaitWrites() {
@@ -227,12 +322,17 @@ final class UndoRoundsIT {
                 changes.stream().filter(change -> change.key().equals(key)).toList());
         for (JsonNode row : rows) {
           Span span = Objects.requireNonNull(spans.get(revisionOf(row, "revision")));
-          assertThat(row.required("latest_ms").asLong())
+          if (!row.has("latest_ms") && isNearClockMove(span)) {
+            continue;
+          }
+          assertThat(byRightClock(row.required("latest_ms").asLong(), span))
               .as("%s of a write in %s", row, span)
               .isGreaterThanOrEqualTo(span.sentMillis());
-          assertThat(row.path("earliest_ms").asLong())
-              .as("%s of a write in %s", row, span)
-              .isLessThanOrEqualTo(span.confirmedMillis());
+          if (row.has("earliest_ms")) {
+            assertThat(byRightClock(row.required("earliest_ms").asLong(), span))
+                .as("%s of a write in %s", row, span)
+                .isLessThanOrEqualTo(span.confirmedMillis());
+          }
         }
       }
     }
@@ -249,51 +349,36 @@ final class UndoRoundsIT {
       }
     }
 
-    /** The state at a time has no write that was sent later. */
+    /** A later fault must not change the result for an earlier time to a wrong one. */
     private void checkTimes(List<Write> covered) {
-      long firstMillis = folder.verify().at("/covered/0/from_ms").asLong();
-      List<Write> timed =
-          covered.stream().filter(write -> write.span().sentMillis() > firstMillis).toList();
+      probedTimes.forEach(times::probe);
       for (int number = 0; number < TIMES; number++) {
-        Write later = pick(timed);
-        Instant time = Instant.ofEpochMilli(later.span().sentMillis() - 1);
-        Revision chosen = folder.restore(time, directory.resolve("at-time-" + number));
-        assertThat(chosen).as("the revision at %s", time).isLessThan(later.last());
-        ledger.assertStateAt(chosen, folder.stateAt(time));
+        times.probe(Instant.ofEpochMilli(pick(covered).span().sentMillis() - 1));
       }
+      times.check(ledger);
     }
 
     private void checkRestores(List<Write> covered) {
-      for (int number = 0; number < RESTORES; number++) {
-        Revision revision = revision(covered, number);
-        String nodeName = name + "-restored-" + number;
-        var disk = new DiskDirectory(directory.resolve(nodeName + ".disk"));
-        assertThat(folder.restore(revision, disk.path())).isLessThanOrEqualTo(revision);
-        ProcessNode node = nodes.unstarted(nodeName, SingleNode.PLAN.nodeVariables(), disk);
-        node.start();
-        ledger.assertRestoredStateAt(revision, States.servedBy(node));
-        node.kill();
+      var restores = new Restores(nodes, folder, ledger, random.split());
+      for (Interruption interruption : Interruption.values()) {
+        Path target = directory.resolve(interruption.name().toLowerCase(Locale.ROOT));
+        restores.check(interruption, revision(covered, random.nextInt(2)), target);
       }
     }
 
-    /** Each revert starts from the result of the last, so some go forward in time. */
+    /** The backup has stopped, so only the reverts themselves can save what they replace. */
     private void checkReverts(List<Write> covered) {
-      Map<String, Value> expected = ledger.stateAt(ledger.newest());
+      var reverts = new Reverts(cluster, folder, ledger, directory);
       for (int number = 0; number < REVERTS; number++) {
         Revision revision = revision(covered, number);
-        String prefix = pick(List.of("", "", VALUES, VALUES + "1"));
-        List<Object> command = new ArrayList<>(List.of("revert", prefix, "--yes"));
-        command.addAll(List.of("--from", folder.path(), "--at", revision));
-        if (prefix.isEmpty()) {
-          command.add("--all-keys");
+        if (number % 3 == 2) {
+          reverts.revertExpiring(pick(List.of(VALUES, VALUES + "1")), revision);
+        } else {
+          reverts.revert(pick(List.of("", "", VALUES, COUNTERS)), revision);
         }
-        CommandRun run = Commands.runUnderOneLeader(cluster, command.toArray());
-        String printed = run.printedWith(0);
-        expected = ledger.revertedTo(revision, prefix, expected);
-        assertThat(States.servedBy(cluster.leader()))
-            .as("after %s%n%s", command, printed)
-            .containsExactlyInAnyOrderEntriesOf(expected);
       }
+      probedTimes.forEach(time -> reverts.revertExpiring(VALUES, time));
+      reverts.undoAll();
     }
 
     /** A random revision. For odd numbers, the revision is inside a batch. */
@@ -310,6 +395,12 @@ final class UndoRoundsIT {
       // One draw whatever the size, so that a seed repeats the later choices.
       return choices.get((int) (random.nextDouble() * choices.size()));
     }
+  }
+
+  /** Removes the steps by which the test had moved the clock that took this time of a write. */
+  private static long byRightClock(long millis, Span span) {
+    long step = CLOCK_STEP.toMillis();
+    return millis - step * Math.round((double) (millis - span.sentMillis()) / step);
   }
 
   private static List<Change> changes(List<Write> writes, String prefix) {

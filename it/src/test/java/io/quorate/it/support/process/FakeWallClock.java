@@ -7,10 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 
 /**
- * Shifts the wall clock of the leader's process only, through a preloaded library. The test is
- * skipped unless it runs on Linux with a C compiler.
+ * Shifts the wall clock of one process, through a preloaded library. The test is skipped unless it
+ * runs on Linux with a C compiler.
  */
 public final class FakeWallClock {
 
@@ -37,14 +38,23 @@ public final class FakeWallClock {
     try {
       Path next = ahead.resolveSibling("wall-clock.next");
       Files.writeString(next, Long.toString(aheadSeconds), StandardCharsets.US_ASCII);
-      Files.move(next, ahead, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(next, ahead, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
+  /** The variables that give a process this clock. */
+  public Map<String, String> variables() {
+    return Map.of("LD_PRELOAD", library.toString(), "WALL_CLOCK", ahead.toString());
+  }
+
   /** The same plan, with this clock for the configured leader. */
   public ClusterPlan applyToLeader(ClusterPlan plan) {
-    return plan.with("LD_PRELOAD", library.toString()).with("WALL_CLOCK", ahead.toString());
+    ClusterPlan shifted = plan;
+    for (Map.Entry<String, String> variable : variables().entrySet()) {
+      shifted = shifted.with(variable.getKey(), variable.getValue());
+    }
+    return shifted;
   }
 }

@@ -14,14 +14,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Sends signals to a process, and waits for them to take effect. */
-final class ProcessSignals {
+public final class ProcessSignals {
 
   private ProcessSignals() {}
 
   /**
    * @param signal such as {@code TERM}
    */
-  static void send(String signal, Process to) {
+  public static void send(String signal, Process to) {
     try {
       if (!Launcher.signal(signal, to.pid())) {
         throw new AssertionError("kill -" + signal + " of " + to + " failed");
@@ -35,7 +35,7 @@ final class ProcessSignals {
    * Stops the process. Returns once none of its threads runs: some keep running for a while after
    * the signal.
    */
-  static void stop(String name, Process process) {
+  public static void stop(String name, Process process) {
     send("STOP", process);
     Eventually.asserted(() -> assertThat(statesOfThreads(process)).as(name).containsOnly('T'));
   }
