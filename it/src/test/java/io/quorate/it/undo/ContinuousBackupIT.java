@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.access.Secrets;
 import io.quorate.client.Revision;
+import io.quorate.command.LoopbackPort;
 import io.quorate.it.Nodes;
 import io.quorate.it.durability.SmallDisk;
 import io.quorate.it.support.client.Certificates;
@@ -222,6 +223,22 @@ final class ContinuousBackupIT {
 
       assertThat(backup.awaitExit()).as(wrong.getKey()).isEqualTo(1);
     }
+  }
+
+  @Test
+  @Tag("tls")
+  @Tag("tls-only")
+  void nodeThatIsDownDoesNotHideAnUnknownCa() throws IOException {
+    ProcessNode node = startNode(SingleNode.PLAN);
+    Path otherCa = Files.writeString(nodes.directory().resolve("ca"), new Certificates().pem());
+    Map<String, String> variables = Commands.variables(List.of(node));
+    variables.put("QUORATE_CA", otherCa.toString());
+    variables.put("QUORATE_URL", node.url() + ",https://127.0.0.1:" + LoopbackPort.next());
+
+    BackupProcess backup = backups.start(backups.folder(), variables);
+
+    assertThat(backup.awaitExit()).isEqualTo(1);
+    assertThat(backup.warnings()).contains("does not trust", "restart the backup");
   }
 
   private ProcessNode startNode(ClusterPlan plan) {

@@ -33,6 +33,7 @@ final class FreeSpace {
 
   private static final long MAX_MARGIN_BYTES = 64 * MIB;
   private static final int MARGINS_PER_DISK = 16;
+  private static final int MARGINS_PER_MIN_RESERVE = 4;
 
   private final LongSupplier totalBytes;
   private final LongSupplier usableBytes;
@@ -66,7 +67,13 @@ final class FreeSpace {
 
   /** The space that the backup leaves free. */
   long reserveBytes() {
-    return minFree.orElse(Math.min(nodesBytes, totalBytes.getAsLong() / 2));
+    long wantedBytes = minFree.orElse(Math.min(nodesBytes, totalBytes.getAsLong() / 2));
+    return Math.max(wantedBytes, minReserveBytes());
+  }
+
+  /** On a disk that is full to the last byte, no base could replace the folder's writes. */
+  private long minReserveBytes() {
+    return MARGINS_PER_MIN_RESERVE * marginBytes();
   }
 
   /** The free space beyond the reserve; negative if less than the reserve is free. */
@@ -92,10 +99,9 @@ final class FreeSpace {
     return spareBytes() + (borrower == Borrower.BASE_AND_WRITES ? reserveBytes() / 4 : 0) > 0;
   }
 
-  /** A base leaves a margin to the writes, which go on until it is confirmed. */
+  /** Unless it borrows, a base leaves a margin to the writes that arrive meanwhile. */
   boolean allowsBase(long bytes) {
-    long lentBytes = borrower == Borrower.NONE ? 0 : reserveBytes() / 2;
-    return spareBytes() + lentBytes > bytes + marginBytes();
+    return spareBytes() + (borrower == Borrower.NONE ? -marginBytes() : reserveBytes() / 2) > bytes;
   }
 
   Borrower borrower() {
@@ -111,12 +117,12 @@ final class FreeSpace {
     return "the "
         + (reserveBytes() + MIB - 1) / MIB
         + " MiB that "
-        + (minFree.isPresent() ? "--min-free leaves free" : "stay free for the nodes");
+        + (minFree.isPresent() ? "stay free for --min-free" : "stay free for the nodes");
   }
 
   /** What an operator can do about a lack of space. */
   String remedy() {
-    return reserveBytes() == 0
+    return reserveBytes() == minReserveBytes()
         ? "free some space"
         : "free some space, or lower --min-free if no node uses this disk";
   }

@@ -39,6 +39,14 @@ final class FreeSpaceTest {
   }
 
   @Test
+  void smallestReserveStillHasSpaceForASmallBase() {
+    var space = new FreeSpace(() -> 100 * GIB, () -> 256 * MIB, OptionalLong.of(0));
+    assertThat(space.allowsWrites()).isFalse();
+    space.lendTo(FreeSpace.Borrower.BASE);
+    assertThat(space.allowsBase(100 * MIB)).isTrue();
+  }
+
+  @Test
   void diskThatReportsNoSizeHasNoLimit() {
     var space = new FreeSpace(() -> 0, () -> 0, OptionalLong.of(GIB));
     assertThat(space.allowsBase(GIB)).isTrue();
