@@ -87,10 +87,8 @@ final class RestoreCommand implements Subcommand {
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
     Path to = directory != null ? directory : configuredDataDirectory(terminal);
     boolean isFolder = !file.equals(STANDARD_STREAM) && FileNames.isBackupFolder(file);
-    if (!file.equals(STANDARD_STREAM)
-        && (!Files.isReadable(file) || (Files.isDirectory(file) && !isFolder))) {
-      throw CommandException.badUsage(
-          "FILE: got \"" + file + "\"; takes a snapshot file that can be read");
+    if (!file.equals(STANDARD_STREAM)) {
+      checkReadable(isFolder);
     }
     if (at != null && !isFolder) {
       throw CommandException.badUsage(
@@ -127,6 +125,21 @@ final class RestoreCommand implements Subcommand {
     report.compareMembers(configured).ifPresent(terminal.err()::println);
     json.print(terminal, report.text(), report::writeFields);
     return ExitStatus.OK;
+  }
+
+  private void checkReadable(boolean isFolder) throws CommandException {
+    String cause = FileFailure.whyUnreadable(file);
+    if (cause == null && Files.isDirectory(file) && !isFolder) {
+      cause = "this directory has no continuous backup";
+    }
+    if (cause != null) {
+      throw CommandException.badUsage(
+          "FILE: got \""
+              + file
+              + "\"; takes a snapshot file that can be read, or a backup's folder ("
+              + cause
+              + ")");
+    }
   }
 
   private static CommandException failure(@Nullable String cause, Path to) {
