@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 final class TimeProbes {
 
-  /** A revision in the list with which a refusal ends. */
-  private static final Pattern REVISION = Pattern.compile("(?<= )[0-9]+\\.[0-9]+(?= at )");
+  /** A revision that a refusal names, as opposed to a time or a number of seconds. */
+  private static final Pattern REVISION = Pattern.compile("(?<= )[0-9]+\\.[0-9]++(?! s\\b)");
 
   private record Accepted(Instant time, Revision revision, Map<String, Value> state) {}
 
