@@ -65,6 +65,9 @@ final class History {
     void note(String line) throws IOException;
   }
 
+  /** A running backup is less far behind. */
+  private static final long CURRENT_MILLIS = 5_000;
+
   private final Selection keys;
   private final Output output;
   private final Progress progress;
@@ -95,6 +98,11 @@ final class History {
       previous = run;
     }
     output.note(summary(timeline));
+    RecordedRun recorded = timeline.lastRun().recorded();
+    if (recorded != null
+        && System.currentTimeMillis() - recorded.lastMark().receivedMillis() > CURRENT_MILLIS) {
+      output.note("the backup ends there; to see the later writes on the nodes, leave out --from");
+    }
     return foundAny;
   }
 

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -133,15 +132,26 @@ final class RevertCommand extends PastCommand {
         Run latest = openBackup().continuedBy(nodes, steps.keys()).lastRun();
         changes = steps.withoutConflicts(changes, previewed, latest);
       }
-      adviseOnLeftKeys(steps, past, planner);
-      Revision to = past.revision();
-      if (!yes) {
-        return steps.preview(changes, to, steps.offered().apply(to, now.end()));
-      }
       // A second run must not overwrite what others write in between.
-      String again = steps.offered().apply(to, Objects.requireNonNullElse(previewed, now.end()));
-      return steps.apply(changes, file, quorum.get(), to, again);
+      Revision seen = yes && previewed != null ? previewed : now.end();
+      String next = carryOut(steps, changes, file, steps.offered().apply(past.revision(), seen));
+      adviseOnLeftKeys(steps, past, planner);
+      return steps.report().finish(yes, past.revision(), next);
     }
+  }
+
+  /**
+   * Shows or writes the changes, and returns the command to offer next.
+   *
+   * @param apply the command that writes them
+   */
+  private String carryOut(RevertSteps steps, List<Change> changes, UndoFile file, String apply)
+      throws CommandException, IOException {
+    if (yes) {
+      return steps.apply(changes, file, quorum.get(), apply);
+    }
+    steps.preview(changes);
+    return apply;
   }
 
   /** Never suggests an older moment for the whole prefix, which would lose the newer values. */
@@ -173,9 +183,7 @@ final class RevertCommand extends PastCommand {
     String command = steps.offered().undo(file);
     try (var redo = new UndoFile(steps.terminal().temporaryDirectory())) {
       List<Change> changes = UndoPlanner.plan(saved, steps, yes ? redo : null);
-      return yes
-          ? steps.apply(changes, redo, quorum.get(), null, command)
-          : steps.preview(changes, null, command);
+      return steps.report().finish(yes, null, carryOut(steps, changes, redo, command));
     }
   }
 

@@ -88,12 +88,12 @@ final class RevertReport {
   }
 
   /**
-   * Prints the summary.
+   * Prints the summary, and returns the exit status.
    *
    * @param to the revision that the keys go back to; null for an undo file
    * @param command applies a preview, or undoes the changes; may be empty
    */
-  void finish(boolean applied, @Nullable Revision to, String command) throws IOException {
+  int finish(boolean applied, @Nullable Revision to, String command) throws IOException {
     String offered = changes() == 0 || command.isEmpty() ? null : command;
     String label = applied ? "\nto undo this: " : "\nto apply this: ";
     progress.erase();
@@ -108,6 +108,7 @@ final class RevertReport {
           out.writeNumberField("left", left);
           out.writeStringField("command", offered);
         });
+    return applied ? status() : ExitStatus.OK;
   }
 
   long count(Outcome outcome) {
@@ -119,7 +120,7 @@ final class RevertReport {
   }
 
   /** The exit status of a revert that has written all that it could. */
-  int status() {
+  private int status() {
     if (count(Outcome.CONFLICT) > 0) {
       return ExitStatus.CONDITION_FAILED;
     }

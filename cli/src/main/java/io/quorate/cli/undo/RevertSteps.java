@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The steps of one revert that read or write the cluster, and report on it. */
 record RevertSteps(
@@ -89,31 +88,28 @@ record RevertSteps(
     return unchanged;
   }
 
-  int preview(List<Change> changes, @Nullable Revision to, String command) throws IOException {
+  void preview(List<Change> changes) throws IOException {
     for (Change change : changes) {
       report.add(change);
     }
-    report.finish(/* applied= */ false, to, command);
-    return ExitStatus.OK;
   }
 
   /**
-   * Saves what the changes replace, and then writes them.
+   * Saves what the changes replace, and then writes them. Returns the command that undoes them,
+   * which is empty if there are none.
    *
-   * @param to the revision that the keys go back to; null for an undo file
    * @param again the command that continues this one
    */
-  int apply(List<Change> changes, UndoFile file, Quorum quorum, @Nullable Revision to, String again)
+  String apply(List<Change> changes, UndoFile file, Quorum quorum, String again)
       throws CommandException, IOException {
-    String undo = "";
-    if (!changes.isEmpty()) {
-      undo = offered.undo(file.save());
-      // Named before the first write, because the command may not reach its end.
-      note("saved what the revert replaces, for: " + undo);
-      write(changes, quorum, again);
+    if (changes.isEmpty()) {
+      return "";
     }
-    report.finish(/* applied= */ true, to, undo);
-    return report.status();
+    String undo = offered.undo(file.save());
+    // Named before the first write, because the command may not reach its end.
+    note("saved what the revert replaces, for: " + undo);
+    write(changes, quorum, again);
+    return undo;
   }
 
   private void write(List<Change> changes, Quorum quorum, String again)

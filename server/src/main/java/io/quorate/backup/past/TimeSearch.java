@@ -70,7 +70,7 @@ final class TimeSearch {
       return millis() > TOLERANCE_MILLIS;
     }
 
-    /** Whether this step can have caused the error that a step back has corrected. */
+    /** Whether this step can have begun or ended the same error as that step back. */
     boolean explains(Step back) {
       return isJump() && millis() + back.millis() >= -TOLERANCE_MILLIS;
     }
@@ -167,18 +167,18 @@ final class TimeSearch {
 
   private Bounds bounds() {
     Step latest = crossings.get(crossings.size() - 1);
-    // A clock that went into what is still the future was wrong. That helps only if the backup ran
-    // when the corrected clock passed the time.
+    // A crossing can be ruled out only if the backup ran when the corrected clock passed the time.
     Step earliest =
         crossings.stream()
-            .filter(step -> latest.isJump() || !isFuture(step.to()))
+            .filter(step -> latest.isJump() || !isDisproved(step))
             .findFirst()
             .orElse(latest);
     Point before = earliest.from();
     Point after = latest.to();
     boolean wrongClock = !earliest.equals(latest);
 
-    Step behind = stepBackThatEndsWith(earliest);
+    Step behind =
+        stepsBack.stream().filter(back -> mayBeBehind(earliest, back)).findFirst().orElse(null);
     if (behind != null) {
       before = behind.from();
       wrongClock = true;
@@ -190,7 +190,7 @@ final class TimeSearch {
       if (latest.explains(back)) {
         // The clock may have been ahead from this step on, so only the step's start is certain.
         after = back.to();
-      } else if (!isExplainedAfter(latest, back)) {
+      } else if (!isExplained(back, latest.index(), back.index())) {
         after = back.to();
         wrongClock = true;
       }
@@ -198,23 +198,33 @@ final class TimeSearch {
     return new Bounds(before, after, wrongClock);
   }
 
-  /** The first step back that this step may have corrected; null if there is none. */
-  private @Nullable Step stepBackThatEndsWith(Step step) {
-    if (!step.isJump()) {
-      return null;
-    }
-    long startMillis = Objects.requireNonNull(step.from()).millis();
-    return stepsBack.stream()
-        .filter(back -> back.index() < step.index())
-        .filter(back -> startMillis < Objects.requireNonNull(back.from()).millis())
-        .findFirst()
-        .orElse(null);
+  /** Whether this step went into what is still the future, and was corrected before the time. */
+  private boolean isDisproved(Step step) {
+    return isFuture(step.to())
+        && stepsBack.stream()
+            .filter(back -> back.index() > step.index() && !isFuture(back.to()))
+            .limit(1)
+            .anyMatch(back -> Objects.requireNonNull(back.to()).millis() <= millis);
   }
 
-  /** Whether the error that a step back has corrected can have begun after this step. */
-  private boolean isExplainedAfter(Step step, Step back) {
+  /** Whether the clock may still have been behind at this step, since that step back. */
+  private boolean mayBeBehind(Step step, Step back) {
+    if (step.index() < back.index()) {
+      return false;
+    }
+    Point highest = Objects.requireNonNull(back.from());
+    if (step.isJump() && Objects.requireNonNull(step.from()).millis() < highest.millis()) {
+      return true;
+    }
+    return !isFuture(highest)
+        && !isExplained(back, back.index(), step.index())
+        && isExplained(back, step.index(), steps);
+  }
+
+  /** Whether a jump from one index up to another explains a step back. */
+  private boolean isExplained(Step back, long from, long until) {
     return jumps.stream()
-        .filter(jump -> step.index() < jump.index() && jump.index() < back.index())
+        .filter(jump -> from <= jump.index() && jump.index() < until)
         .anyMatch(jump -> jump.explains(back));
   }
 
