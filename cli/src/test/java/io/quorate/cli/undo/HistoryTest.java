@@ -80,6 +80,12 @@ final class HistoryTest {
   }
 
   @Test
+  void missingBackupIsNamedAsMissing() {
+    assertThat(store.run("history", "c/a", "--from", files.resolve("none").toString()).err())
+        .contains("none does not exist");
+  }
+
+  @Test
   void jsonAndAllWritesHaveALineForEachWrite() {
     store.fill("c/", 10, "v");
     client.deletePrefix("c/");

@@ -14,6 +14,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.state.StateHead;
+import io.quorate.log.storage.FileFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ public final class Timeline {
 
   /** Nothing is known without a backup, apart from what the nodes have. */
   public static final Timeline EMPTY = new Timeline(List.of(), List.of(), null);
+
+  private static final String SOURCES = "the folder of backup --follow, or a backup file";
 
   /**
    * Where a backup ends.
@@ -61,12 +64,15 @@ public final class Timeline {
     if (Files.isRegularFile(source)) {
       return ofFile(source);
     }
-    if (Files.isDirectory(source) && !Files.isReadable(source)) {
-      throw CommandException.failed("no permission for " + source + "; run this as its owner");
+    String unreadable = FileFailure.whyUnreadable(source);
+    if (unreadable != null && Files.notExists(source)) {
+      throw CommandException.badUsage(flag + ": " + unreadable + "; name " + SOURCES);
+    }
+    if (unreadable != null) {
+      throw CommandException.failed(unreadable + "; run this as the backup's owner");
     }
     if (!FileNames.isBackupFolder(source)) {
-      throw CommandException.flag(
-          flag, source.toString(), "the folder of backup --follow, or a backup file");
+      throw CommandException.flag(flag, source.toString(), SOURCES);
     }
     return of(Catalog.read(source));
   }

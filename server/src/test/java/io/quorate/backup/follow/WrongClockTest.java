@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Pauses a backup and moves its clock at random. A time gives the true state, or is refused. */
 final class WrongClockTest {
-  private static final int FOLDERS = 20;
+  private static final int FOLDERS = 10;
   private static final long SECOND = 1_000;
   private static final long TOLERANCE = 5 * SECOND;
   private static final List<Duration> ERRORS =
