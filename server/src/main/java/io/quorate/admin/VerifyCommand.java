@@ -56,9 +56,11 @@ final class VerifyCommand implements Subcommand {
     String unreadable = FileFailure.whyUnreadable(path);
     if (unreadable != null) {
       throw CommandException.badUsage(
-          "PATH: "
+          "PATH: got \""
+              + path
+              + "\"; takes a data directory or a snapshot file that can be read ("
               + unreadable
-              + "; takes a data directory, a snapshot file or a backup's folder that can be read");
+              + ")");
     }
     if (FileNames.isBackupFolder(path)) {
       return verifyFolder(terminal);
