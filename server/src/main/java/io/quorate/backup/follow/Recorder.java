@@ -60,6 +60,9 @@ public final class Recorder {
   /** When the addresses were last searched for a rejection. */
   private long searchedNanos = System.nanoTime();
 
+  /** The number of the newest file when a failed write last made the backup delete files. */
+  private long droppedAtNumber;
+
   /** The leader that is known to have all of the run; null if the writer is new. */
   private @Nullable LeaderStatus checked;
 
@@ -126,13 +129,21 @@ public final class Recorder {
       reporter.warn(
           Reporter.Topic.DISK,
           "cannot write to " + folder + ": " + FileFailure.describe(failed) + "; trying again");
-      // The free space does not show a quota, so only this failure tells that files must go.
-      var cleaner = new Cleaner(lock, retention, space, reporter);
-      Catalog catalog = Catalog.read(folder);
-      if (cleaner.canMakeSpace(catalog)) {
-        cleaner.dropOldest(catalog, /* writer= */ null);
-      }
+      dropOldestOnce(lock);
       Thread.sleep(DISK_PAUSE.toMillis());
+    }
+  }
+
+  /**
+   * The free space does not show a quota, so only a failed write tells that files must go. If that
+   * has not made space for another file, the cause lies elsewhere, and the other moments stay.
+   */
+  private void dropOldestOnce(FolderLock lock) throws CommandException, IOException {
+    var cleaner = new Cleaner(lock, retention, space, reporter);
+    Catalog catalog = Catalog.read(folder);
+    if (catalog.lastNumber() != droppedAtNumber && cleaner.canMakeSpace(catalog)) {
+      droppedAtNumber = catalog.lastNumber();
+      cleaner.dropOldest(catalog, /* writer= */ null);
     }
   }
 
