@@ -70,6 +70,7 @@ final class UsageTest {
         "revert config/ | --at",
         "revert  --at 1.1 | --all-keys",
         "revert config/ --at noon | a revision such as",
+        "history k --summary | needs --prefix",
         "history k --from missing | a backup file",
         "restore - --at 1.1 --data-dir new | only one moment"
       })

@@ -9,6 +9,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Progress;
+import io.quorate.command.Screen;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -22,8 +23,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Prints each value and delete of a key, oldest first: time, revision, event, key and value,"
           + " with tabs between.",
-      "With --prefix, each delete and each burst of writes is one line, with the revert command for"
-          + " the moment before it.",
+      "With --prefix at a terminal, each delete and each burst of writes is one line, with the"
+          + " revert command for the moment before it. Elsewhere those lines go to standard error.",
       "Says on standard error which writes it cannot know. Needs no cluster if --from is a folder."
     })
 final class HistoryCommand extends PastCommand {
@@ -34,8 +35,13 @@ final class HistoryCommand extends PastCommand {
   private boolean prefix;
 
   @Option(
+      names = "--summary",
+      description = "with --prefix: one line for each delete and burst, also without a terminal")
+  private boolean summary;
+
+  @Option(
       names = "--all-writes",
-      description = "with --prefix: a line for each write, as with --json")
+      description = "with --prefix: only a line for each write, also at a terminal")
   private boolean allWrites;
 
   private final ZoneId zone = ZoneId.systemDefault();
@@ -46,6 +52,10 @@ final class HistoryCommand extends PastCommand {
     var keys = new Selection(Key.of(key), !prefix);
     if ((key.isEmpty() && !prefix) || keys.prefix().bytes().length > Key.MAX_BYTES) {
       throw CommandException.badUsage("KEY: takes 1 to 512 bytes of text");
+    }
+    if (summary && (!prefix || allWrites || printsJson())) {
+      throw CommandException.badUsage(
+          "--summary needs --prefix, and excludes --all-writes and --json");
     }
     Timeline backup = openBackup();
     backup.warnOfProblems(terminal);
@@ -67,11 +77,8 @@ final class HistoryCommand extends PastCommand {
       throws CommandException, IOException, InterruptedException {
     try (Progress progress = Progress.on(terminal, "read")) {
       OfferedCommands offered = offered(terminal, keys);
-      var detail =
-          prefix && !allWrites && !printsJson()
-              ? HistoryPrinter.Detail.BURSTS
-              : HistoryPrinter.Detail.WRITES;
-      var output = new HistoryPrinter(terminal, printer(terminal), progress, offered, zone, detail);
+      var output =
+          new HistoryPrinter(terminal, printer(terminal), progress, offered, zone, detail());
       boolean found = new History(keys, output, progress, zone).walk(timeline);
       if (!prefix && !printsJson()) {
         adviseOnOneKey(found, output, offered);
@@ -80,6 +87,16 @@ final class HistoryCommand extends PastCommand {
     } catch (DamagedFileException damaged) {
       throw CommandException.failed(damaged.line());
     }
+  }
+
+  /** Scripts parse the line of each write, so a pipe gets the summary only on request. */
+  private HistoryPrinter.Detail detail() {
+    if (!prefix || allWrites || printsJson()) {
+      return HistoryPrinter.Detail.WRITES;
+    }
+    return summary || Screen.isAttached()
+        ? HistoryPrinter.Detail.BURSTS
+        : HistoryPrinter.Detail.WRITES_AND_BURSTS;
   }
 
   /** The revisions of one key are the wrong moments for the other keys of its prefix. */

@@ -18,7 +18,9 @@ final class HistoryPrinter implements History.Output {
 
   enum Detail {
     WRITES,
-    BURSTS
+    BURSTS,
+    /** The writes on standard output, and the bursts on standard error. */
+    WRITES_AND_BURSTS
   }
 
   private final Terminal terminal;
@@ -49,12 +51,13 @@ final class HistoryPrinter implements History.Output {
   @Override
   public void write(List<Row> rows) throws IOException {
     last = rows.get(rows.size() - 1);
-    if (detail == Detail.BURSTS) {
+    if (detail != Detail.WRITES) {
       bursts.add(rows);
-      return;
     }
-    for (Row row : rows) {
-      print(row);
+    if (detail != Detail.BURSTS) {
+      for (Row row : rows) {
+        print(row);
+      }
     }
   }
 
@@ -97,24 +100,29 @@ final class HistoryPrinter implements History.Output {
   }
 
   private void print(Burst burst) throws IOException {
-    if (!burst.singleRows().isEmpty()) {
+    progress.erase();
+    if (detail == Detail.WRITES_AND_BURSTS) {
+      if (burst.singleRows().isEmpty()) {
+        PastCommand.note(terminal, line(burst));
+      }
+    } else if (burst.singleRows().isEmpty()) {
+      terminal.println(line(burst));
+    } else {
       for (Row row : burst.singleRows()) {
         print(row);
       }
-      return;
     }
+  }
+
+  private String line(Burst burst) {
     Row first = burst.first();
-    progress.erase();
-    terminal.println(
-        String.join(
-                "\t",
-                time(first),
-                range(
-                    first.write().revision().toString(),
-                    burst.last().write().revision().toString()),
-                burst.kind().name().toLowerCase(Locale.ROOT),
-                keys(burst))
-            + wayBack(burst));
+    return String.join(
+            "\t",
+            time(first),
+            range(first.write().revision().toString(), burst.last().write().revision().toString()),
+            burst.kind().name().toLowerCase(Locale.ROOT),
+            keys(burst))
+        + wayBack(burst);
   }
 
   private static String keys(Burst burst) {

@@ -19,6 +19,7 @@ record OfferedCommands(String program, Selection keys, ParseResult given) {
           "--yes",
           "--json",
           "--prefix",
+          "--summary",
           "--all-writes",
           "--exact",
           "--all-keys");

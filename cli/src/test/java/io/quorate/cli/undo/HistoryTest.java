@@ -36,7 +36,7 @@ final class HistoryTest {
     Map<String, String> good = store.values("c/");
     client.deletePrefix("c/");
 
-    Run history = store.run("history", "c/", "--prefix");
+    Run history = store.run("history", "c/", "--prefix", "--summary");
 
     assertThat(history.out().lines())
         .hasSize(3)
@@ -55,9 +55,11 @@ final class HistoryTest {
       }
     }
     client.delete("c/3");
-    List<String[]> commands = Store.commandsIn(store.run("history", "c/", "--prefix").out());
+    List<String[]> commands =
+        Store.commandsIn(store.run("history", "c/", "--prefix", "--summary").out());
     assertThat(commands).hasSize(3);
-    assertThat(store.run("history", "", "--prefix").out()).contains("revert '' --all-keys --at");
+    assertThat(store.run("history", "", "--prefix", "--summary").out())
+        .contains("revert '' --all-keys --at");
 
     store.previewAndApply(commands.get(2));
     assertThat(store.values("").values()).hasSize(6).containsOnly("bad");
@@ -72,7 +74,7 @@ final class HistoryTest {
     try (var other = new Store(files)) {
       other.put("c/a", "good");
       other.client().deletePrefix("c/");
-      assertThat(store.run("history", "c/", "--prefix", "--url", other.url()).out())
+      assertThat(store.run("history", "c/", "--prefix", "--summary", "--url", other.url()).out())
           .contains("quorate revert c/ --url " + other.url() + " --at 1.1\n");
       assertThat(store.run("events", "--url", other.url(), "--limit", "50").err())
           .contains("quorate revert c/ --at 1.1 --url " + other.url());
@@ -83,6 +85,24 @@ final class HistoryTest {
   void missingBackupIsNamedAsMissing() {
     assertThat(store.run("history", "c/a", "--from", files.resolve("none").toString()).err())
         .contains("none does not exist");
+  }
+
+  @Test
+  void pipeGetsALineForEachWriteAndTheWayBackGoesToStandardError() {
+    store.put("c/a", "1");
+    store.put("c/b", "2");
+    client.deletePrefix("c/");
+
+    Run history = store.run("history", "c/", "--prefix");
+
+    assertThat(history.out().lines())
+        .containsExactly(
+            "-\t1.1\tput\tc/a\t1",
+            "-\t1.2\tput\tc/b\t2",
+            "-\t1.3\tdelete\tc/a",
+            "-\t1.4\tdelete\tc/b");
+    store.previewAndApply(Store.commandsIn(history.err()).get(0));
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "1", "c/b", "2"));
   }
 
   @Test
