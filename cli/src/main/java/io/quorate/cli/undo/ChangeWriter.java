@@ -5,6 +5,7 @@ import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
 import io.quorate.client.RejectedException;
+import io.quorate.client.Revision;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ final class ChangeWriter {
   private static final int TOO_LARGE = 413;
 
   interface Listener {
-    /** These changes were applied atomically. */
-    void onWritten(List<Change> batch) throws IOException;
+    /** These changes were applied atomically, the last one with this revision. */
+    void onWritten(List<Change> batch, Revision last) throws IOException;
 
     void onOmitted(Change change, Outcome reason) throws IOException;
   }
@@ -71,12 +72,11 @@ final class ChangeWriter {
       List<Operation> writes = batch.stream().map(change -> change.toOperation(nowMillis)).toList();
       try {
         // The largest values fit only without JSON and Base64.
-        if (writes.size() == 1) {
-          client.write(writes.get(0), quorum);
-        } else {
-          client.batch(writes, quorum);
-        }
-        listener.onWritten(batch);
+        Revision last =
+            writes.size() == 1
+                ? client.write(writes.get(0), quorum).revision()
+                : client.batch(writes, quorum).revision();
+        listener.onWritten(batch, last);
         return;
       } catch (ConditionFailedException changed) {
         listener.onOmitted(batch.remove(changed.index()), Outcome.CONFLICT);

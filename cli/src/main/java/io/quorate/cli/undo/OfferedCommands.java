@@ -39,6 +39,26 @@ record OfferedCommands(String program, Selection keys, ParseResult given) {
         Set.of("--from", "--only-missing", "--expiring"), "--undo", file.toString(), "--yes");
   }
 
+  /**
+   * Also names the revisions around the revert, which serve once the file has gone with its
+   * container. They do not suffice if a key may have a time to live.
+   */
+  String undo(Path file, WriteReporter.Span batch) {
+    if (given.hasMatchedOption("--expiring")
+        || (given.hasMatchedOption("--undo") && !given.hasMatchedOption("--at"))) {
+      return undo(file);
+    }
+    return revert(
+        Set.of("--only-missing"),
+        "--undo",
+        file.toString(),
+        "--at",
+        batch.before().toString(),
+        "--unchanged-since",
+        batch.last().toString(),
+        "--yes");
+  }
+
   private String revert(Set<String> without, String... added) {
     Set<String> omitted = new HashSet<>(NEVER_REPEATED);
     omitted.addAll(without);

@@ -18,6 +18,7 @@ import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -75,7 +76,8 @@ final class RevertCommand extends PastCommand {
   @Option(
       names = "--undo",
       paramLabel = "FILE",
-      description = "instead of --at: undo the revert that has saved this file")
+      description =
+          "undo the revert that has saved this file; --at with --unchanged-since applies only if the file is gone")
   private @Nullable Path undo;
 
   @Mixin private WriteQuorumOptions quorum = new WriteQuorumOptions();
@@ -100,7 +102,15 @@ final class RevertCommand extends PastCommand {
               progress,
               new RevertReport(printer(terminal), progress),
               offered(terminal, keys));
-      return undo == null ? revert(steps, nodes) : undo(steps, undo);
+      if (undo == null) {
+        return revert(steps, nodes);
+      }
+      requireOptionsOfUndo();
+      if (at != null && Files.notExists(undo)) {
+        steps.note(undo + " does not exist, so the values come from the history");
+        return revert(steps, nodes);
+      }
+      return undo(steps, undo);
     } catch (ClusterException failed) {
       throw failed.toCommandException();
     } catch (DamagedFileException damaged) {
@@ -173,12 +183,17 @@ final class RevertCommand extends PastCommand {
     }
   }
 
-  private int undo(RevertSteps steps, Path file) throws CommandException, IOException {
-    if (at != null || hasBackup() || unchangedSince != null || onlyMissing || expiring) {
+  private void requireOptionsOfUndo() throws CommandException {
+    boolean hasRevisions = at != null && unchangedSince != null;
+    boolean readsHistory = at != null || unchangedSince != null || hasBackup();
+    if (onlyMissing || expiring || (readsHistory && !hasRevisions)) {
       throw CommandException.badUsage(
-          "--undo excludes --at, --from, --unchanged-since, --only-missing and --expiring; leave"
-              + " them out");
+          "--undo excludes --only-missing and --expiring, and takes --at, --from and"
+              + " --unchanged-since only as a revert has printed them; leave them out");
     }
+  }
+
+  private int undo(RevertSteps steps, Path file) throws CommandException, IOException {
     List<UndoFile.Entry> saved = UndoFile.read(file);
     String command = steps.offered().undo(file);
     try (var redo = new UndoFile(steps.terminal().temporaryDirectory())) {

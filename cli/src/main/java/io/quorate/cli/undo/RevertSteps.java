@@ -16,6 +16,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -105,18 +106,19 @@ record RevertSteps(
     if (changes.isEmpty()) {
       return "";
     }
-    String undo = offered.undo(file.save());
+    Path saved = file.save();
     // Named before the first write, because the command may not reach its end.
-    note("saved what the revert replaces, for: " + undo);
-    write(changes, quorum, again);
-    return undo;
+    note("saved what the revert replaces, for: " + offered.undo(saved));
+    var reporter = new WriteReporter(report, progress, changes.size());
+    write(changes, quorum, reporter, again);
+    WriteReporter.Span batch = reporter.onlyBatch();
+    return batch == null ? offered.undo(saved) : offered.undo(saved, batch);
   }
 
-  private void write(List<Change> changes, Quorum quorum, String again)
+  private void write(List<Change> changes, Quorum quorum, WriteReporter reporter, String again)
       throws CommandException, IOException {
     try {
-      new ChangeWriter(client, quorum, new WriteReporter(report, progress, changes.size()))
-          .write(changes);
+      new ChangeWriter(client, quorum, reporter).write(changes);
     } catch (QuorateException failed) {
       if (report.changes() == 0 && ExitStatus.of(failed) != ExitStatus.UNKNOWN_OUTCOME) {
         throw failed;

@@ -359,6 +359,37 @@ final class RevertTest {
   }
 
   @Test
+  void undoCommandWorksAfterItsFileHasGoneWhileTheNodesHaveTheWrites() throws Exception {
+    store.put("c/changed", "good");
+    String good = store.put("c/deleted", "good");
+    store.put("c/changed", "today");
+    client.delete("c/deleted");
+    store.put("c/new", "today");
+    Map<String, String> today = store.values("c/");
+    String[] undo = store.run("revert", "c/", "--at", good, "--yes").offered();
+    Files.delete(Path.of(undo[3]));
+
+    Run undone = store.run(undo);
+    assertThat(undone.status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(today);
+
+    Files.delete(Path.of(undone.offered()[3]));
+    store.forgetHistory();
+    assertThat(store.run(undone.offered()).status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(store.values("c/")).isEqualTo(today);
+  }
+
+  @Test
+  void undoOfKeysWithATimeToLiveNeedsItsFile() {
+    String empty = store.put("other", "1");
+    client.write(Operation.put("c/a", "v").ttl(HOUR));
+
+    assertThat(store.run("revert", "c/", "--at", empty, "--expiring", "--yes").offered())
+        .contains("--undo")
+        .doesNotContain("--at");
+  }
+
+  @Test
   void nothingIsChangedIfTheWayBackCannotBeSaved() throws Exception {
     String then = store.put("c/a", "1");
     client.delete("c/a");
@@ -433,7 +464,7 @@ final class RevertTest {
     var listener =
         new ChangeWriter.Listener() {
           @Override
-          public void onWritten(List<Change> batch) {
+          public void onWritten(List<Change> batch, Revision last) {
             events.add(batch.size() + " written");
           }
 
