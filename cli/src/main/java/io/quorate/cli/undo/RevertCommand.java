@@ -132,7 +132,7 @@ final class RevertCommand extends PastCommand {
     PastState past = PastState.loadKnown(timeline, moment, steps.keys(), steps.progress());
     steps.note("reverting to " + past.description());
     Run now = timeline.lastRun();
-    try (var file = new UndoFile(steps.terminal().temporaryDirectory())) {
+    try (var file = new UndoFile(steps.terminal())) {
       Set<Key> writtenSince =
           past.isComplete() ? Set.of() : steps.writtenAfter(past.revision(), now);
       var planner = new Planner(past, flags(), steps.leases(), steps.report(), yes ? file : null);
@@ -196,7 +196,7 @@ final class RevertCommand extends PastCommand {
   private int undo(RevertSteps steps, Path file) throws CommandException, IOException {
     List<UndoFile.Entry> saved = UndoFile.read(file);
     String command = steps.offered().undo(file);
-    try (var redo = new UndoFile(steps.terminal().temporaryDirectory())) {
+    try (var redo = new UndoFile(steps.terminal())) {
       List<Change> changes = UndoPlanner.plan(saved, steps, yes ? redo : null);
       return steps.report().finish(yes, null, carryOut(steps, changes, redo, command));
     }

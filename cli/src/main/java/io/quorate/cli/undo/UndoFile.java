@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.KeyValue;
 import io.quorate.client.http.JsonObject;
 import io.quorate.command.CommandException;
+import io.quorate.command.Terminal;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
@@ -51,13 +52,18 @@ final class UndoFile implements AutoCloseable {
   record Entry(Key key, @Nullable Mutation replaced, String written, boolean expires) {}
 
   private final Path directory;
+
+  /** Takes the file if that cannot be created in {@link #directory}; null if there is none. */
+  private final @Nullable String home;
+
   private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
   private @Nullable Path path;
   private long keys;
   private boolean saved;
 
-  UndoFile(Path directory) {
-    this.directory = directory.toAbsolutePath();
+  UndoFile(Terminal terminal) {
+    this.directory = terminal.temporaryDirectory();
+    this.home = terminal.variable("HOME");
   }
 
   /** Adds a change, whose key follows all earlier ones. */
@@ -95,7 +101,7 @@ final class UndoFile implements AutoCloseable {
 
   private Path flush(boolean last) throws CommandException {
     try {
-      Path file = path != null ? path : Files.createTempFile(directory, "quorate-undo-", ".jsonl");
+      Path file = path != null ? path : create();
       path = file;
       Files.write(file, buffer.toByteArray(), StandardOpenOption.APPEND);
       buffer.reset();
@@ -109,6 +115,21 @@ final class UndoFile implements AutoCloseable {
               + FileFailure.describe(failed)
               + "; set TMPDIR to a writable directory with space");
     }
+  }
+
+  private Path create() throws IOException {
+    try {
+      return createIn(directory);
+    } catch (IOException failed) {
+      if (home == null || !Files.isWritable(Path.of(home))) {
+        throw failed;
+      }
+      return createIn(Path.of(home));
+    }
+  }
+
+  private static Path createIn(Path parent) throws IOException {
+    return Files.createTempFile(parent.toAbsolutePath(), "quorate-undo-", ".jsonl");
   }
 
   /** Deletes what was written of a file that was not saved. */

@@ -390,6 +390,21 @@ final class RevertTest {
   }
 
   @Test
+  void homeDirectoryTakesTheFileIfTheTemporaryOneCannot() {
+    String then = store.put("c/a", "then");
+    store.put("c/a", "today");
+    var variables = Map.of("TMPDIR", files.resolve("none").toString(), "HOME", files.toString());
+
+    Run applied = store.run(variables, "revert", "c/", "--at", then, "--yes");
+    assertThat(applied.status()).isZero();
+    assertThat(Path.of(applied.offered()[3])).hasParent(files);
+
+    store.forgetHistory();
+    assertThat(store.run(variables, applied.offered()).status()).isZero();
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "today"));
+  }
+
+  @Test
   void nothingIsChangedIfTheWayBackCannotBeSaved() throws Exception {
     String then = store.put("c/a", "1");
     client.delete("c/a");

@@ -110,14 +110,17 @@ final class Store implements AutoCloseable {
   }
 
   Run run(String... arguments) {
+    return run(Map.of("TMPDIR", temporary.toString()), arguments);
+  }
+
+  Run run(Map<String, String> directories, String... arguments) {
+    Map<String, String> variables = new TreeMap<>(directories);
+    variables.put("QUORATE_URL", url);
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();
     var terminal =
         new Terminal(
-            InputStream.nullInputStream(),
-            out,
-            new PrintStream(err, true, UTF_8),
-            Map.of("QUORATE_URL", url, "TMPDIR", temporary.toString()));
+            InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), variables);
     int status = CommandRunner.run("help", terminal, arguments);
     return new Run(status, out.toString(UTF_8), err.toString(UTF_8));
   }
