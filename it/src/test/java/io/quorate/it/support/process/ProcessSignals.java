@@ -18,9 +18,7 @@ public final class ProcessSignals {
 
   private ProcessSignals() {}
 
-  /**
-   * @param signal such as {@code TERM}
-   */
+  /** Sends a signal, such as {@code TERM}. */
   public static void send(String signal, Process to) {
     try {
       if (!Launcher.signal(signal, to.pid())) {
