@@ -146,6 +146,9 @@ final class RevertCommand extends PastCommand {
       Revision seen = yes && previewed != null ? previewed : now.end();
       String next = carryOut(steps, changes, file, steps.offered().apply(past.revision(), seen));
       adviseOnLeftKeys(steps, past, planner);
+      if (changes.isEmpty() && past.isComplete() && past.entries().isEmpty()) {
+        steps.note("no key matched PREFIX at that moment; check its spelling, and --at");
+      }
       return steps.report().finish(yes, past.revision(), next);
     }
   }

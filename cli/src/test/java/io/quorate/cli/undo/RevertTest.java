@@ -405,6 +405,15 @@ final class RevertTest {
   }
 
   @Test
+  void prefixThatMatchedNothingIsNamedAsSuch() {
+    String good = store.put("config/a", "1");
+
+    assertThat(store.run("revert", "confg/", "--at", good, "--yes").err()).contains("spelling");
+    assertThat(store.run("revert", "config/", "--at", good, "--yes").err())
+        .doesNotContain("spelling");
+  }
+
+  @Test
   void nothingIsChangedIfTheWayBackCannotBeSaved() throws Exception {
     String then = store.put("c/a", "1");
     client.delete("c/a");
