@@ -19,7 +19,7 @@ final class PublishedOverloadTest {
 
   @Test
   void shareIsOfThePeakEvenIfThatExceedsTheCapacity() {
-    assertThat(new PublishedOverload(run(COMMIT, 10, curves(150))).block())
+    assertThat(new PublishedOverload(run(COMMIT, 20, curves(150))).block())
         .contains(
             "| uplink | Quorate | 100/s | 100/s | 200/s | 150/s | 0.750 | not met |",
             "| uplink | etcd | 100/s | 100/s | 100/s | 10.0/s | 0.100 | reported |",
@@ -33,12 +33,12 @@ final class PublishedOverloadTest {
     List<LoadCurve> curves = curves(150);
     curves.set(0, curve("cpu-small", "Quorate", 95, 81));
 
-    assertThat(new PublishedOverload(run(COMMIT, 10, curves)).block()).contains("| 0.810 | met |");
+    assertThat(new PublishedOverload(run(COMMIT, 20, curves)).block()).contains("| 0.810 | met |");
   }
 
   @Test
   void chartHasAPanelForEachScenarioAndSurvivesTheFile() throws IOException {
-    OverloadRun run = run(COMMIT, 10, curves(150));
+    OverloadRun run = run(COMMIT, 20, curves(150));
     String chart = new PublishedOverload(run).chart();
 
     assertThat(chart).contains("cpu-small", "cpu-large", "uplink", "disks", "Quorate", "etcd");
@@ -48,11 +48,11 @@ final class PublishedOverloadTest {
 
   @Test
   void dirtyShortOrIncompleteRunIsRefused() {
-    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT + "-dirty", 10, curves(1))))
+    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT + "-dirty", 20, curves(1))))
         .hasMessageContaining("its commit is");
-    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 4, curves(1))))
+    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 8, curves(1))))
         .hasMessageEndingWith("it used --quick");
-    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 10, curves(1).subList(0, 7))))
+    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 20, curves(1).subList(0, 7))))
         .hasMessageEndingWith("a curve is missing");
   }
 
