@@ -68,7 +68,7 @@ final class UndoPageIT {
         }
       }
       assertThat(UNDO_FILE.matcher(printed).replaceAll("/tmp/quorate-undo-4711.jsonl"))
-          .contains(block.output());
+          .endsWith(block.output());
     }
 
     ledger.assertStateAt(good, States.servedBy(node));
