@@ -97,7 +97,7 @@ public final class Ballot {
         && isQuorum(counted, members, members.config().outgoing(), minimum);
   }
 
-  /** Whether the votes are an election quorum of these voters, as docs/operate/repair.md has it. */
+  /** Whether the votes are an election quorum of these voters: docs/reference/guarantees.md. */
   public boolean isQuorum(List<Vote> votes, Membership members, long voters, int minimum) {
     long ofVoters =
         votes.stream()

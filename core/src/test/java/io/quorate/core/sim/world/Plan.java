@@ -263,7 +263,7 @@ public record Plan(
     return nodes() + spares;
   }
 
-  /** The election quorum, as docs/operate/repair.md defines it. */
+  /** The election quorum, as docs/reference/guarantees.md defines it. */
   public int votesNeeded(int voters, QuorumPolicy policy) {
     return Math.max(voters - policy.minimumOr(initialMinimum), voters / 2 + 1);
   }
