@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -13,18 +14,29 @@ public record ManualPage(List<Block> blocks) {
   /** The output is empty unless a text block follows the code. */
   public record Block(String code, String output) {}
 
+  public static ManualPage read(Path file, String language) {
+    return parse(Unchecked.get(() -> Files.readString(file)), language);
+  }
+
   /** Replaces the URLs of the manual's nodes with this one. */
   public static ManualPage read(Path file, String language, String url) {
-    String page =
-        Unchecked.get(() -> Files.readString(file))
-            .replace("\r\n", "\n")
-            .replaceAll("http://127.0.0.1:808[01]", url);
+    String page = Unchecked.get(() -> Files.readString(file));
+    return parse(page.replaceAll("http://127.0.0.1:808[01]", url), language);
+  }
+
+  private static ManualPage parse(String page, String language) {
     return new ManualPage(
-        Pattern.compile("(?s)```" + language + "\n(.*?)```\n(?:```text\n(.*?)```)?")
-            .matcher(page)
+        Pattern.compile("(?s)( *)```" + language + "\n(.*?) *```\n(?: *```text\n(.*?) *```)?")
+            .matcher(page.replace("\r\n", "\n"))
             .results()
-            .map(match -> new Block(match.group(1), Objects.requireNonNullElse(match.group(2), "")))
+            .map(match -> new Block(unindented(match, 2), unindented(match, 3)))
             .toList());
+  }
+
+  /** A block in a list is indented as far as its fence. */
+  private static String unindented(MatchResult match, int group) {
+    return Objects.requireNonNullElse(match.group(group), "")
+        .replaceAll("(?m)^" + match.group(1), "");
   }
 
   /** All blocks as one program. */
