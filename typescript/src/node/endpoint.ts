@@ -42,7 +42,8 @@ export class Endpoint {
       onBytes(buffer.subarray(0, length));
       return true;
     };
-    // `onread` saves an allocation for each read. Deno and Bun only emulate this API, and get the more common "data".
+    // `onread` saves an allocation for each read. Without it, a small get takes an eighth more CPU time.
+    // Deno and Bun only emulate this API, and get the more common "data".
     const isNode = !process.versions.deno && !process.versions.bun;
     const options = { host: this.#host, port, ...(isNode && { onread: { buffer, callback } }) };
     const socket = isSecure

@@ -13,7 +13,8 @@
  *   RIVALS     1 allows two candidates for one epoch
  *   OVERLAP    1 lets older epochs continue after a later one has a candidate
  *   WIPES      how often a node loses its disk
- *   MEMBERS    a membership change that a leader may begin: 0 none, 1 add, 2 remove, 3 replace
+ *   MEMBERS    a membership change that a leader may begin: 0 none, 1 add, 2 remove, 3 replace.
+ *              A joining node begins as a learner, and is one of the NODES
  *   MISTAKE    optional: one of the planted mistakes below
  *   UNSORTED   optional: nodes keep their numbers, which makes a trace readable
  */

@@ -15,6 +15,15 @@ import org.slf4j.LoggerFactory;
  * Runs the {@link FailoverRehearsal} of a new node before its port opens, while it has no clients
  * to disturb. A restarted node does not rehearse, because its cluster may be unavailable without
  * it.
+ *
+ * <p>These nodes do not rehearse either:
+ *
+ * <ul>
+ *   <li>A node without a disk or without peers, or with its own {@code FAILOVER=manual}, takes no
+ *       part in an automatic failover.
+ *   <li>A node of the test kit, or in a JVM with {@code -XX:TieredStopAtLevel=1}, is short-lived.
+ *   <li>A node with less than 128 MiB of heap or of direct memory needs that memory itself.
+ * </ul>
  */
 final class StartupRehearsal {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRehearsal.class);
