@@ -215,9 +215,7 @@ final class DataCommandsIT {
 
   @Test
   void importFromEtcdMatchesByteForByte() throws Exception {
-    assumeTrue(
-        Command.succeeds(new ProcessBuilder("sh", "-c", "command -v etcd && command -v etcdctl")),
-        "etcd is not installed");
+    assumeTrue(Etcd.isInstalled(), "etcd is not installed");
     Map<String, byte[]> values =
         new HashMap<>(Map.of(ODD_KEY, binary(1 << 20), "k".repeat(512), binary(1)));
     IntStream.range(0, 1_500).forEach(i -> values.put("/registry/" + i, binary(i)));

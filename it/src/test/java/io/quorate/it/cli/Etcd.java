@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 
 /** A single etcd on loopback, from the PATH. */
-final class Etcd implements AutoCloseable {
+public final class Etcd implements AutoCloseable {
   private final String url = "http://127.0.0.1:" + LoopbackPort.next();
   private final Process process;
 
-  Etcd(Path directory) throws IOException {
+  public Etcd(Path directory) throws IOException {
     String peer = "http://127.0.0.1:" + LoopbackPort.next();
     process =
         Command.start(
@@ -43,8 +43,17 @@ final class Etcd implements AutoCloseable {
     Eventually.asserted(() -> control("get", "any"));
   }
 
+  public static boolean isInstalled() {
+    return Command.succeeds(
+        new ProcessBuilder("sh", "-c", "command -v etcd && command -v etcdctl"));
+  }
+
+  public String url() {
+    return url;
+  }
+
   /** Returns the output of etcdctl. */
-  String control(String... arguments) {
+  public String control(String... arguments) {
     List<String> command = new ArrayList<>(List.of("etcdctl", "--endpoints=" + url));
     command.addAll(List.of(arguments));
     return Command.output(new ProcessBuilder(command));

@@ -40,7 +40,7 @@ public final class Installation {
     variables.put("LC_ALL", "C");
   }
 
-  Path home() {
+  public Path home() {
     return home;
   }
 

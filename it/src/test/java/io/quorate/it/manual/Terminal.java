@@ -1,6 +1,7 @@
 package io.quorate.it.manual;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.process.Launcher;
@@ -74,11 +75,13 @@ public final class Terminal implements AutoCloseable {
 
   /** The text with this terminal's replacements. */
   String adapted(String text) {
-    String adapted = text;
-    for (Map.Entry<String, String> replacement : replacements.entrySet()) {
-      adapted = adapted.replace(replacement.getKey(), replacement.getValue());
+    if (replacements.isEmpty()) {
+      return text;
     }
-    return adapted;
+    // One pass, so that no replacement is itself replaced.
+    return Pattern.compile(replacements.keySet().stream().map(Pattern::quote).collect(joining("|")))
+        .matcher(text)
+        .replaceAll(match -> Matcher.quoteReplacement(replacements.get(match.group())));
   }
 
   /** Pastes a block, each of whose commands must succeed. Returns stdout and stderr. */
