@@ -78,6 +78,13 @@ public final class DiskSpace {
     return bytes == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(bytes);
   }
 
+  /** The space that a node with a store of this size needs at its peak. */
+  public static long peakBytes(LogSettings settings, long storeBytes) {
+    long intervalBytes = Math.max(settings.snapshotBytes(), storeBytes);
+    // The second interval is for the writes during a snapshot, and gives an operator time to act.
+    return 2 * (storeBytes + intervalBytes) + EXTRA_SEGMENTS * (long) settings.segmentBytes();
+  }
+
   /**
    * Judges the last measurement for a store of this size. Called on the appending thread.
    *
@@ -86,9 +93,7 @@ public final class DiskSpace {
   public long checkShortfall(long storeBytes) {
     Sample disk = sample;
     long segmentBytes = settings.segmentBytes();
-    long intervalBytes = Math.max(settings.snapshotBytes(), storeBytes);
-    // The second interval is for the writes during a snapshot, and gives an operator time to act.
-    long peakBytes = 2 * (storeBytes + intervalBytes) + EXTRA_SEGMENTS * segmentBytes;
+    long peakBytes = peakBytes(settings, storeBytes);
     // However large the log already is, only a snapshot can free its space.
     long neededBytes = Math.max(peakBytes - disk.usedBytes(), storeBytes + segmentBytes);
     // The spare segment and the store vary in size. Neither may end the warning.

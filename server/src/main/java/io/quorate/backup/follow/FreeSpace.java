@@ -1,5 +1,7 @@
 package io.quorate.backup.follow;
 
+import io.quorate.log.DiskSpace;
+import io.quorate.log.LogSettings;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -24,12 +26,6 @@ final class FreeSpace {
   }
 
   private static final long MIB = 1 << 20;
-
-  /** A node's default for SNAPSHOT_BYTES. */
-  private static final long SNAPSHOT_BYTES = 256 * MIB;
-
-  /** A node's four extra segments of the default size. */
-  private static final long SEGMENTS_BYTES = 256 * MIB;
 
   private static final long MAX_MARGIN_BYTES = 64 * MIB;
   private static final int MARGINS_PER_DISK = 16;
@@ -60,9 +56,9 @@ final class FreeSpace {
     return new FreeSpace(disk::getTotalSpace, disk::getUsableSpace, minFree);
   }
 
-  /** Each node needs the space below which it reports {@code disk_nearly_full}. */
+  /** Each node needs the space below which it reports {@code disk_nearly_full} by default. */
   void onCluster(int nodes, long storeBytes) {
-    nodesBytes = nodes * (2 * (storeBytes + Math.max(storeBytes, SNAPSHOT_BYTES)) + SEGMENTS_BYTES);
+    nodesBytes = nodes * DiskSpace.peakBytes(LogSettings.DEFAULT, storeBytes);
   }
 
   /** The space that the backup leaves free. */
