@@ -30,6 +30,7 @@ export class ActivityView {
       arrived: activity => this.#show(activity),
       failed: problem => this.#showFailure(problem),
     });
+    setText(byId('activity-text'), 'Sampling…');
     const pause = byId('activity-pause');
     pause.addEventListener('click', () => {
       this.#isPaused = !this.#isPaused;

@@ -143,6 +143,8 @@ async function explain(silence) {
   }
 }
 
+// Until now the summary has told the user to reload, because no script runs if one has failed to load.
+setText(byId('summary'), 'Looking for the leader…');
 follow(
   figures => {
     figuresArrived++;

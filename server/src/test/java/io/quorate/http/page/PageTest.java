@@ -55,6 +55,14 @@ final class PageTest {
     }
   }
 
+  /** If one module fails to load, no script runs, and the page keeps its initial text. */
+  @Test
+  void pageWithoutItsScriptsOffersAReloadAndClaimsNoActivity() {
+    assertThat(wire.call("GET", "/", BROWSER).text())
+        .containsPattern("id=\"summary\"[^>]*>[^<]*<a href=\"\">reload")
+        .doesNotContain("Looking for", "Sampling");
+  }
+
   @Test
   void otherFilesAreNotServed() {
     for (String path : List.of("/page/", "/page/Page.class", "/page/x.js", "/page/..%2Fa.css")) {
