@@ -288,9 +288,12 @@ public sealed class Exchange permits SampledExchange {
         || path.equals(Paths.WRITE_LIST);
   }
 
-  /** How many reads or writes the response counts as in the metrics. */
-  public int operations() {
-    return operations;
+  /**
+   * How many reads or writes the response counts as in the metrics. No client sees the redirect of
+   * a forwarded request, which its follower sends to the next leader.
+   */
+  public int operations(RequestOutcome outcome) {
+    return forwardedFor != null && outcome == RequestOutcome.REDIRECTED ? 0 : operations;
   }
 
   /** Call this before the response is passed on. */

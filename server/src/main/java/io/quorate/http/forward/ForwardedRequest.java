@@ -255,6 +255,7 @@ final class ForwardedRequest {
               + response.status()
               + ", but the first may still be applied");
     } else {
+      exchange.countAs(0); // the leader has counted it
       if (exchange instanceof SampledExchange sampled) {
         sampled.markRelayed(waited);
       }

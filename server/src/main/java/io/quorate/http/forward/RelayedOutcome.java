@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the outcome under which a follower counts a response that it relays from the leader. */
+/** Finds the outcome of a relayed response, which a follower names among its slowest requests. */
 final class RelayedOutcome {
 
   private RelayedOutcome() {}

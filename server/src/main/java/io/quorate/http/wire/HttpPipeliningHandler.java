@@ -319,7 +319,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       return;
     }
     Response response = nodeLoad.limit(exchange, result);
-    counts.countResponse(exchange.kind(), response.outcome(), exchange.operations());
+    counts.countResponse(
+        exchange.kind(), response.outcome(), exchange.operations(response.outcome()));
     if (exchange instanceof SampledExchange sampled) {
       sampled.sample(response);
     }

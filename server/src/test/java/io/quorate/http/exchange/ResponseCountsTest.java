@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Refusal;
 import io.quorate.http.HttpServer;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -62,6 +63,14 @@ final class ResponseCountsTest {
     leader.refusal = new Refusal(Refusal.Kind.MOVED, "gone", "http://n1:8080", null, 0, 0);
     wire.callWithBody("PUT", "/v1/kv/k", "v");
     assertThat(counted(RequestKind.WRITE)).isEqualTo(Map.of(RequestOutcome.REDIRECTED, 1L));
+  }
+
+  @Test
+  void redirectOfAForwardedWriteIsNotCounted() {
+    leader.refusal = new Refusal(Refusal.Kind.MOVED, "gone", "http://n1:8080", null, 0, 0);
+    wire.send(Wire.request("PUT", "/v1/kv/k", "v", Exchange.FORWARDED + ": true"));
+    assertThat(wire.responses()).map(ReceivedResponse::status).containsExactly(307);
+    assertThat(counted(RequestKind.WRITE)).isEmpty();
   }
 
   @Test
