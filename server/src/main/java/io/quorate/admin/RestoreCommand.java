@@ -27,6 +27,7 @@ import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.BackupMembers;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.EnvironmentFile;
+import io.quorate.node.config.InlineComment;
 import io.quorate.node.config.Variable;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -101,6 +102,9 @@ final class RestoreCommand implements Subcommand {
     if (Environment.isUnexpanded(to)) {
       throw CommandException.badUsage(
           "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
+    }
+    if (InlineComment.isIn(to)) {
+      throw CommandException.flag("--data-dir", to.toString(), InlineComment.PLAIN_PATH);
     }
     List<String> configured = configuredMembers(terminal);
     RestoreReport report;

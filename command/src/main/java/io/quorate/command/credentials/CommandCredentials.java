@@ -74,7 +74,8 @@ public record CommandCredentials(
         tokenFile == null && !direct.isEmpty()
             ? null
             : file(tokenFile, TOKEN_FILE, variables).orElse(null);
-    String token = source != null ? readToken(source) : validToken(tokenFile == null ? direct : "");
+    String token =
+        source != null ? readToken(source) : validToken(TOKEN, tokenFile == null ? direct : "");
     return new CommandCredentials(authorities, own, tls, token, source);
   }
 
@@ -129,14 +130,14 @@ public record CommandCredentials(
   }
 
   private static String readToken(Path file) throws UnusableFileException {
-    return validToken(FileText.read("--token-file", file).strip());
+    return validToken("--token-file", FileText.read("--token-file", file).strip());
   }
 
-  private static String validToken(String token) throws UnusableFileException {
+  private static String validToken(String source, String token) throws UnusableFileException {
     if (!token.matches("[!-~]*")) {
       throw new UnusableFileException(
-          "--token-file: got something other than a token; takes one line of visible ASCII"
-              + " characters");
+          source
+              + ": got something other than a token; takes one line of visible ASCII characters, without a comment");
     }
     return token;
   }

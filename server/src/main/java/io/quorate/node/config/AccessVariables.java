@@ -69,6 +69,9 @@ final class AccessVariables {
     if (text.isEmpty()) {
       return AuditPrefixes.NONE;
     }
+    if (InlineComment.isIn(text)) {
+      throw new InvalidVariableException(Variable.AUDIT_PREFIXES, text);
+    }
     if (text.equals("*")) {
       return AuditPrefixes.ALL;
     }
@@ -81,8 +84,9 @@ final class AccessVariables {
     }
     ValidationErrors errors = new ValidationErrors();
     List<Key> prefixes = new ArrayList<>();
-    for (String prefix : text.split(",", -1)) {
-      prefixes.add(PercentEncoding.key(prefix.strip().getBytes(StandardCharsets.UTF_8), errors));
+    // If a space was meant as part of a prefix, the text before it covers the same keys.
+    for (String prefix : text.split("\\s*,\\s*|\\s+", -1)) {
+      prefixes.add(PercentEncoding.key(prefix.getBytes(StandardCharsets.UTF_8), errors));
     }
     if (errors.any() || prefixes.size() > MAX_AUDIT_PREFIXES) {
       throw new InvalidVariableException(Variable.AUDIT_PREFIXES, text);

@@ -44,6 +44,9 @@ public final class Environment {
       if (path.filter(Environment::isUnexpanded).isPresent()) {
         throw new InvalidVariableException(variable, given.orElseThrow(), EXPANDED_PATH);
       }
+      if (path.filter(InlineComment::isIn).isPresent()) {
+        throw new InvalidVariableException(variable, given.orElseThrow(), InlineComment.PLAIN_PATH);
+      }
       return path;
     } catch (InvalidPathException invalidPath) {
       throw new InvalidVariableException(variable, given.orElse(""));

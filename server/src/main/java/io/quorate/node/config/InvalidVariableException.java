@@ -9,7 +9,10 @@ public final class InvalidVariableException extends Exception {
   private static final long serialVersionUID = 1;
 
   public InvalidVariableException(Variable variable, String got) {
-    this(variable, got, variable.accepts);
+    this(
+        variable,
+        got,
+        variable.accepts + (InlineComment.isIn(got) ? "; " + InlineComment.REMEDY : ""));
   }
 
   InvalidVariableException(Variable variable, String got, String accepts) {
