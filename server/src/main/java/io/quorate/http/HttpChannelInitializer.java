@@ -31,13 +31,18 @@ import io.quorate.http.wire.RoutingHandler;
 import io.quorate.http.wire.SocketBuffers;
 import io.quorate.http.wire.TlsDetectionHandler;
 import io.quorate.memory.NodeMemory;
+import java.net.SocketAddress;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds the pipeline of a client or peer connection. {@link HttpPipeliningHandler} dispatches
  * fast-path requests directly, because they always pass the checks of the later handlers.
  */
 public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpChannelInitializer.class);
 
   private final HttpOptions options;
   private final Credentials credentials;
@@ -127,9 +132,18 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     pipeline.addLast(new BodyAggregationHandler());
     pipeline.addLast(new DispatchHandler(pipelining));
     connections.add(channel);
+    if (LOG.isDebugEnabled()) {
+      logConnection(channel);
+    }
     if (stopping.getAsBoolean()) {
       stop(channel);
     }
+  }
+
+  private static void logConnection(Channel channel) {
+    SocketAddress from = channel.remoteAddress();
+    LOG.debug("connection from {} opened", from);
+    channel.closeFuture().addListener(closed -> LOG.debug("connection from {} closed", from));
   }
 
   /** Closes a client's connection with its next response. Call on its event loop. */

@@ -15,12 +15,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Sets up logging to standard error at level INFO. Logback finds this class as a service. The setup
- * is in code, because parsing a configuration file would double a node's startup time. A Logback
- * configuration file takes precedence if there is one.
+ * Sets up logging to standard error as LOG_FORMAT and LOG_LEVEL say. Logback finds this class as a
+ * service. The setup is in code, because parsing a configuration file would double a node's startup
+ * time. A Logback configuration file takes precedence if there is one.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
+
+  private static final String OWN_LOGGERS = "io.quorate";
+  private static final String AUDIT_LOGGER = "io.quorate.http.access.AuditLog";
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
@@ -39,9 +42,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     stderr.setEncoder(encoder);
     stderr.setOutputStream(StandardError.INSTANCE);
     stderr.start();
-    var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.INFO);
-    root.addAppender(stderr);
+    context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr);
+    setLevels(context, System.getenv().getOrDefault("LOG_LEVEL", ""));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
@@ -54,6 +56,20 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
       case TEXT -> new TextLogLayout();
       case JSON -> new JsonLogLayout();
     };
+  }
+
+  /** Falls back to INFO, as {@link #layout} does to text. No level turns the audit log off. */
+  static void setLevels(LoggerContext context, String name) {
+    LogLevel level = LogLevel.parse(name).orElse(LogLevel.INFO);
+    var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    if (level == LogLevel.DEBUG) {
+      // The debug output of a library may have the bytes of a request.
+      root.setLevel(Level.INFO);
+      context.getLogger(OWN_LOGGERS).setLevel(Level.DEBUG);
+    } else {
+      root.setLevel(Level.toLevel(level.name()));
+    }
+    context.getLogger(AUDIT_LOGGER).setLevel(Level.INFO);
   }
 
   static boolean hasFile(ClassLoader loader) {

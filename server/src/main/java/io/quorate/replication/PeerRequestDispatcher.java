@@ -13,6 +13,7 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.message.LeaderHeartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.peer.convergence.ComparisonFormat;
 import io.quorate.peer.convergence.DigestFormat;
 import io.quorate.peer.convergence.Digests;
@@ -26,6 +27,7 @@ import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.format.ReplyFormat.SentReply;
+import io.quorate.peer.link.ElectionLog;
 import io.quorate.process.Fatal;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -149,7 +151,7 @@ final class PeerRequestDispatcher {
         case ReplicationFormat.SNAPSHOT ->
             core.peers().onSnapshot(ReplicationFormat.readSnapshot(body), responder, now);
         case ReplicationFormat.VOTE ->
-            core.peers().onVoteRequest(ReplicationFormat.readVoteRequest(body), responder, now);
+            vote(ReplicationFormat.readVoteRequest(body), responder, now);
         case ReplicationFormat.PULL ->
             core.peers().onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
@@ -273,6 +275,11 @@ final class PeerRequestDispatcher {
     }
   }
 
+  private void vote(VoteRequest request, Responder responder, long now) {
+    Consumer<Reply> log = reply -> ElectionLog.onVoteDecided(request, reply);
+    core.peers().onVoteRequest(request, log.andThen(responder), now);
+  }
+
   void reportHeartbeatsTo(CatchUpMonitor monitor) {
     catchUp = monitor;
   }
@@ -284,6 +291,7 @@ final class PeerRequestDispatcher {
     }
     return () -> {
       if (!loop.isShuttingDown()) {
+        LOG.debug("the connection for the heartbeats of leadership {} has closed", leadership);
         loop.execute(() -> core.peers().onDisconnected(leadership));
       }
     };

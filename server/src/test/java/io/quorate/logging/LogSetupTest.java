@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.quorate.http.access.AuditLog;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
 import java.net.URL;
@@ -18,6 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LogSetupTest {
 
@@ -53,6 +56,22 @@ final class LogSetupTest {
     assertThat(LogSetup.layout("xml")).isInstanceOf(TextLogLayout.class);
     assertThatThrownBy(() -> NodeConfig.read(environment("xml")))
         .hasMessage("LOG_FORMAT: got \"xml\"; takes text or json");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', INFO, INFO", "Debug, DEBUG, INFO", "warn, WARN, WARN", "error, ERROR, ERROR"})
+  void levelNeverTurnsOnTheDebugOutputOfLibrariesOrTurnsOffTheAuditLog(
+      String name, String own, String libraries) {
+    LogSetup.setLevels(context, name);
+    assertThat(context.getLogger(NodeConfig.class).getEffectiveLevel()).hasToString(own);
+    assertThat(context.getLogger("io.netty").getEffectiveLevel()).hasToString(libraries);
+    assertThat(context.getLogger(AuditLog.class).isInfoEnabled()).isTrue();
+  }
+
+  @Test
+  void invalidLevelIsRefusedWithTheOtherVariables() {
+    assertThatThrownBy(() -> NodeConfig.read(new Environment(Map.of("LOG_LEVEL", "loud"))))
+        .hasMessage("LOG_LEVEL: got \"loud\"; takes debug, info, warn or error");
   }
 
   private static Environment environment(String format) {

@@ -60,7 +60,7 @@ public final class DispatchHandler extends ChannelInboundHandlerAdapter {
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     Fatal.check(cause);
     if (cause instanceof IOException) {
-      LOG.debug("connection {} broke", ctx.channel(), cause);
+      LOG.debug("connection from {} broke: {}", ctx.channel().remoteAddress(), cause.toString());
     } else {
       LOG.error("connection {} failed", ctx.channel(), cause);
     }

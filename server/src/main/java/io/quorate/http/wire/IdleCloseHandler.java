@@ -5,6 +5,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.request.InvalidRequestException;
 import io.quorate.http.request.RequestDecoder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Closes a connection that has been idle for the timeout, or up to a quarter longer. Idle means
@@ -14,6 +16,8 @@ import io.quorate.http.request.RequestDecoder;
  * leader has used gets ten times the timeout, because leaders use some connections rarely.
  */
 public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
+
+  private static final Logger LOG = LoggerFactory.getLogger(IdleCloseHandler.class);
 
   private static final int CHECKS = 4;
   private static final int LINK_CHECKS = 10 * CHECKS;
@@ -67,6 +71,7 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
     idleChecks = busy ? 0 : received ? 1 : idleChecks + 1;
     if (idleChecks > (traffic.isUsedByLeader() ? LINK_CHECKS : CHECKS)
         && (decoder.failPartialRequest(idle()) || !mayBeUsedAgain())) {
+      LOG.debug("closing the idle connection from {}", ctx.channel().remoteAddress());
       ctx.close();
       return false;
     }

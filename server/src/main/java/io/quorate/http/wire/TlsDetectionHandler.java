@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Detects TLS from a connection's first byte and installs an {@link SslHandler}. A handshake begins
@@ -59,11 +60,10 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     ctx.pipeline().remove(this);
   }
 
-  /** Logs at most once a minute, because anyone can make a handshake fail. */
+  /** Warns at most once a minute, because anyone can make a handshake fail. */
   private static void logFailure(SocketAddress from, Throwable cause) {
-    if (FAILURES.tryAcquire(System.nanoTime())) {
-      LOG.warn("refused a connection from {}: {}", from, TlsFailure.of(cause).getMessage());
-    }
+    LOG.atLevel(FAILURES.tryAcquire(System.nanoTime()) ? Level.WARN : Level.DEBUG)
+        .log("refused a connection from {}: {}", from, TlsFailure.of(cause).getMessage());
   }
 
   /** Records the handshake result, and translates close_notify into an input shutdown event. */

@@ -13,6 +13,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
 import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.logging.LogFormat;
+import io.quorate.logging.LogLevel;
 import io.quorate.memory.MemoryPlan;
 import io.quorate.replication.api.Role;
 import java.math.BigDecimal;
@@ -115,7 +116,7 @@ public record NodeConfig(
 
   private static final long RAISE_MINIMUM_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Reads and checks all variables, even LOG_FORMAT, which the logging has already read itself. */
+  /** Reads and checks all variables, even those that the logging has already read itself. */
   public static NodeConfig read(Environment environment) throws InvalidVariableException {
     List<HttpUrl> cluster = cluster(environment);
     Optional<HttpUrl> ownUrl = environment.nodeUrl(Variable.NODE_URL);
@@ -136,10 +137,7 @@ public record NodeConfig(
             || !followerUrls.isEmpty()
             || !spareFor.isEmpty()
             || (role == Role.FOLLOWER && environment.get(Variable.ROLE).isPresent());
-    String logFormat = environment.text(Variable.LOG_FORMAT);
-    if (LogFormat.parse(logFormat).isEmpty()) {
-      throw new InvalidVariableException(Variable.LOG_FORMAT, logFormat);
-    }
+    checkLogging(environment);
     MemoryPlan memory = MemoryVariables.plan(environment);
     return new NodeConfig(
         role,
@@ -181,6 +179,17 @@ public record NodeConfig(
   /** Whether this node starts as anything other than a leader on its own. */
   public boolean isClustered() {
     return role == Role.FOLLOWER || expectsPeers;
+  }
+
+  private static void checkLogging(Environment environment) throws InvalidVariableException {
+    String format = environment.text(Variable.LOG_FORMAT);
+    if (LogFormat.parse(format).isEmpty()) {
+      throw new InvalidVariableException(Variable.LOG_FORMAT, format);
+    }
+    String level = environment.text(Variable.LOG_LEVEL);
+    if (LogLevel.parse(level).isEmpty()) {
+      throw new InvalidVariableException(Variable.LOG_LEVEL, level);
+    }
   }
 
   /** The initial members from CLUSTER_URLS; empty if that variable is not set. */

@@ -75,12 +75,15 @@ public enum Variable {
       "5000",
       "1 to 3600000",
       "how long a write waits for its quorum if it does not specify timeout"),
-  LINK_TIMEOUT_MS("2000", "50 to 600000", "time until a silent follower is considered lost"),
+  LINK_TIMEOUT_MS(
+      "2000",
+      "50 to 600000",
+      "time until a silent node is considered lost; also the default of LEASE_MS, and the unit of the timers for elections, slow disks, lagging followers and hand-overs"),
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
-      "longest read lease; if this is 2000 or less, the leader uses 500 ms on fast links; must be the same on"
-          + " all nodes"),
+      "longest read lease; if this is 2000 or less, the leader uses 500 ms on fast links, and otherwise every"
+          + " failover takes longer than this; must be the same on all nodes"),
   COMPARE_INTERVAL_MS(
       "300000",
       "0 to 604800000",
@@ -200,7 +203,7 @@ public enum Variable {
       "what a node does if it starts without AUTH_FILE, but its data was previously protected by one"),
   AUDIT_PREFIXES(
       "none",
-      "* or up to 64 key prefixes, percent-encoded and separated by commas, such as config/,locks/",
+      "* or up to 64 key prefixes, percent-encoded and separated by commas or spaces, such as config/,locks/",
       "the keys whose writes the leader adds to the audit log; set the same on all nodes"),
   HEADER_TIMEOUT_MS("10000", "1 to 3600000", "time to read a request head, from its first byte"),
   BODY_TIMEOUT_MS(
@@ -224,6 +227,10 @@ public enum Variable {
       "0 to 600000",
       "how long a stopping node waits for each of a switchover, requests in progress and its disk"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
+  LOG_LEVEL(
+      "info",
+      "debug, info, warn or error",
+      "least severe lines to log; debug adds connections and the steps of elections; the audit log is written at every level"),
   EXIT_ON_STDIN_CLOSE(
       "false", "true or false", "stop when standard input closes, for programs that start nodes"),
   TEST_DOOR(

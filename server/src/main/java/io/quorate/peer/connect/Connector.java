@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens one connection to a host that may have several addresses. As in Happy Eyeballs (RFC 8305),
@@ -22,6 +24,8 @@ import java.util.function.Function;
  * Owned by the bootstrap's event loop.
  */
 final class Connector {
+  private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
+
   private static final long ATTEMPT_DELAY_MILLIS = 250;
 
   private static final int MAX_DEMOTED = 1024;
@@ -63,6 +67,7 @@ final class Connector {
               if (unresolved == null) {
                 new Connector(loop, bare::connect, result).start(found, port);
               } else {
+                LOG.debug("cannot connect to {}: {}", host, ConnectionFailure.describe(unresolved));
                 result.tryFailure(unresolved);
               }
             },
@@ -104,11 +109,16 @@ final class Connector {
   private void onCompleted(int index) {
     ChannelFuture attempt = attempts.get(index);
     if (!attempt.isSuccess()) {
+      LOG.debug(
+          "cannot connect to {}: {}",
+          addresses.get(index),
+          ConnectionFailure.describe(attempt.cause()));
       if (++failures == addresses.size()) {
         result.tryFailure(attempt.cause());
       }
       attempt(attempts.size());
     } else if (result.trySuccess(attempt.channel())) {
+      LOG.debug("connected to {} from {}", addresses.get(index), attempt.channel().localAddress());
       attempts.stream().filter(other -> !other.isDone()).forEach(other -> other.channel().close());
       if (DEMOTED.size() > MAX_DEMOTED) {
         DEMOTED.clear();

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens connections to one other node, for links and for forwarding. The node's name is resolved
@@ -24,6 +26,8 @@ import java.util.concurrent.TimeUnit;
  * may be reached by plain HTTP. Results complete on the given loop, after any TLS handshake.
  */
 public final class PeerConnector {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerConnector.class);
 
   private final EventLoop loop;
   private final Bootstrap bootstrap;
@@ -72,6 +76,7 @@ public final class PeerConnector {
           if (opening.isSuccess()) {
             result.complete(opening.getNow());
           } else if (permitsPlaintextAfter(opening.cause())) {
+            LOG.debug("{} has no TLS, trying plain HTTP", url);
             connect(false, result);
           } else {
             result.completeExceptionally(opening.cause());
@@ -120,10 +125,14 @@ public final class PeerConnector {
         .addListener(
             handshake -> {
               if (handshake.isSuccess()) {
+                LOG.debug(
+                    "TLS handshake with {} done: {}", url, tls.engine().getSession().getProtocol());
                 channel.pipeline().remove(HandshakeFailureHandler.class);
                 result.setSuccess(channel);
               } else {
-                result.setFailure(TlsFailure.of(handshake.cause()));
+                TlsFailure failure = TlsFailure.of(handshake.cause());
+                LOG.debug("TLS handshake with {} failed: {}", url, failure.getMessage());
+                result.setFailure(failure);
               }
             });
   }
