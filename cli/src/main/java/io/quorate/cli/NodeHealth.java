@@ -16,7 +16,7 @@ record NodeHealth(ClusterStatus.Node node) {
 
   /** The leader does not know what a node holds that it cannot replicate to. */
   String lag() {
-    boolean known = node.downtime().isEmpty() && !node.state().equals("probing");
+    boolean known = node.downtime().isEmpty() && !node.state().equals("probing") && !isStarting();
     return known && node.lag().isPresent() ? Long.toString(node.lag().getAsLong()) : "-";
   }
 
@@ -33,7 +33,14 @@ record NodeHealth(ClusterStatus.Node node) {
         || !(current || node.role().equals("learner"));
   }
 
+  private boolean isStarting() {
+    return node.state().equals("starting");
+  }
+
   String summary() {
+    if (isStarting()) {
+      return node.id() + " is starting";
+    }
     return node.id()
         + " is "
         + state().replace('_', ' ')

@@ -29,6 +29,7 @@ final class StatusCommandTest {
         "'catching_up','learner':true | catching_up 0 | 0",
         "'probing','down_ms':12300,'last_contact_ms':12300 | down for 12 s - | 1",
         "'probing','down_ms':300000 | down for 5 min or more - | 1",
+        "'probing','down_ms':null,'starting':true,'problem':'loads' | starting - loads | 1",
         "'probing','down_ms':null,'problem':'is full' | excluded - is full | 1",
         "'probing','problem':'is gone: connect(..) failed with error(-111)' | down - is gone | 1",
       })

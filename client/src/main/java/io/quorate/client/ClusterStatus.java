@@ -31,7 +31,7 @@ public record ClusterStatus(
    *
    * @param role {@code leader}, {@code follower} or {@code learner}
    * @param state {@code serving} or {@code not_serving} for the leader; {@code streaming}, {@code
-   *     catching_up} or {@code probing} for others, or {@code unknown}
+   *     catching_up}, {@code starting} or {@code probing} for others, or {@code unknown}
    * @param lag how many writes it has not acknowledged; empty if that is not known
    * @param problem why it is excluded from write quorums; empty if it is not
    * @param downtime empty unless the leader cannot reach it

@@ -19,6 +19,7 @@ import io.quorate.http.exchange.Routes;
 import io.quorate.http.status.NodeActions;
 import io.quorate.http.text.AcceptHeader;
 import io.quorate.log.recovery.ReadProgress;
+import io.quorate.peer.format.ReplicationFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,7 +28,8 @@ import java.util.function.Consumer;
 
 /**
  * The routes of a node during recovery: {@code /livez} succeeds, and all other paths return 503
- * with the recovery progress. Peer connections are closed without a response, and the peers retry.
+ * with the recovery progress. So do heartbeats, which tells a leader that the node is starting.
+ * Other requests of peers get no response: their connections are closed, and the peers retry.
  */
 final class StartingNode implements Action.Refusing {
 
@@ -45,10 +47,20 @@ final class StartingNode implements Action.Refusing {
   }
 
   static Routes routes(ReadProgress progress, HttpOptions options, HttpCounts counts) {
+    StartingNode starting = new StartingNode(progress);
     return new Routes(options.bodies().maxValueBytes(), counts)
         .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
-        .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, Exchange::hangUp)
-        .otherwise(new StartingNode(progress));
+        .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, starting::refusePeer)
+        .otherwise(starting);
+  }
+
+  private void refusePeer(Exchange exchange) {
+    if (exchange.target().path().equals(Paths.REPLICATION + ReplicationFormat.HEARTBEAT)) {
+      exchange.countAs(0);
+      exchange.respond(refusal(exchange));
+    } else {
+      exchange.hangUp();
+    }
   }
 
   /** The same, but passes on the cluster header of each authenticated peer request. */

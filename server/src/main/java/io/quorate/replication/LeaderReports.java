@@ -47,6 +47,9 @@ final class LeaderReports {
   private static final String SLOW_DISK_REMEDY =
       "reduce the load; if the disk stays slow, check it and what else uses it";
 
+  private static final String STARTING_REMEDY =
+      "wait for that node; its /v1/status shows the progress";
+
   private final long startNanos = System.nanoTime();
   private final NodeDriver driver;
   private final Identity identity;
@@ -115,7 +118,8 @@ final class LeaderReports {
       FollowerLink link = links.get(follower);
       String problem = failure(view, link, nowNanos);
       if (problem != null) {
-        problems.add(unavailable(link, problem));
+        HealthProblem failed = unavailable(link, problem);
+        problems.add(link.isStarting() ? failed.withRemedy(STARTING_REMEDY) : failed);
       } else if (leader.targets().diskSpeed(follower).isSlow()) {
         problems.add(unavailable(link, "has a slow disk").withRemedy(SLOW_DISK_REMEDY));
       } else if (view.state() != FollowerState.STREAMING && !view.learner()) {
@@ -251,6 +255,7 @@ final class LeaderReports {
               view.inFlight(),
               contactNanos == null ? null : TimeUnit.NANOSECONDS.toMillis(nowNanos - contactNanos),
               downMillis(view, link, nowNanos),
+              link.isStarting(),
               problem(view, link),
               link.delay().error(),
               link.roundTrip(),
@@ -266,11 +271,14 @@ final class LeaderReports {
     long sinceNanos = Objects.requireNonNullElse(view.lastContactNanos(), startNanos);
     long millis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - sinceNanos));
     boolean silent = link.failure() != null || millis > MAX_SILENCE_MILLIS;
-    return silent && !view.connected() && view.problem() == null ? millis : null;
+    return silent && !link.isStarting() && !view.connected() && view.problem() == null
+        ? millis
+        : null;
   }
 
   private @Nullable String problem(FollowerView view, FollowerLink link) {
-    String problem = view.problem() == null ? link.failure() : view.unexpectedProblem();
+    String problem =
+        view.problem() == null || link.isStarting() ? link.failure() : view.unexpectedProblem();
     return problem == null && isAmbiguous(link.nodeId())
         ? "shares its NODE_ID with another node: give each its own"
         : problem;

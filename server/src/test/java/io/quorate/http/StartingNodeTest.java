@@ -48,8 +48,16 @@ final class StartingNodeTest {
   }
 
   @Test
-  void replicationRequestClosesTheConnectionWithoutAResponse() {
-    wire.send(Wire.request("POST", "/v1/replication/hello", "hello"));
+  void heartbeatIsToldThatTheNodeIsStarting() {
+    ReceivedResponse refused = wire.callWithBody("POST", "/v1/replication/hello", "hello");
+    refused.assertUnavailable();
+    assertThat(refused.text()).contains("\"code\":\"starting\"");
+    assertThat(wire.isOpen()).isTrue();
+  }
+
+  @Test
+  void otherReplicationRequestClosesTheConnectionWithoutAResponse() {
+    wire.send(Wire.request("POST", "/v1/replication/append", "hello"));
     assertThat(wire.received()).isEmpty();
     assertThat(wire.isOpen()).isFalse();
   }

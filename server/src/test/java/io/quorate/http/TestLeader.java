@@ -572,6 +572,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   1,
                   null,
                   null,
+                  false,
                   "is out of reach",
                   new DelayError(2, 10.5, 20.0, 30.0),
                   new RoundTrip(3, 40.5, 50.0, 60.0, 70.0),

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The log never contains a value, at any level and after any error. */
+/** The log never contains a value or a token, at any level and after any error. */
 final class NoValueLoggedTest {
 
   private static final String VALUE = "a-value-that-is-nobodys-business";
@@ -84,6 +87,56 @@ final class NoValueLoggedTest {
     }
     assertThat(appender.contains("leading with epoch 1")).isTrue();
     assertThat(appender.contains(VALUE)).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  void debugOutputShowsConnectionsAndVotesButNoTokenOrValue(@TempDir Path disks) throws Exception {
+    String clusterToken = "token-of-the-cluster";
+    String clientToken = "token-of-a-client";
+    String unknownToken = "token-of-a-stranger";
+    byte[] hash =
+        MessageDigest.getInstance("SHA-256")
+            .digest(clientToken.getBytes(StandardCharsets.US_ASCII));
+    Path accounts =
+        Files.writeString(
+            disks.resolve("clients"), "ops sha256:" + HexFormat.of().formatHex(hash) + " admin");
+    try (LocalNodes nodes = new LocalNodes()) {
+      nodes
+          .set("CLUSTER_TOKEN", clusterToken)
+          .set("AUTH_FILE", accounts.toString())
+          .set("FOLLOWER_WRITES", "forward");
+      String follower = nodes.start("DATA_DIR", disks.resolve("follower").toString()).url();
+      nodes.start(
+          "DATA_DIR",
+          disks.resolve("leader").toString(),
+          "ROLE",
+          "leader",
+          "FOLLOWER_URLS",
+          follower);
+      String key = follower + "/v1/kv/k";
+      await()
+          .until(
+              () ->
+                  nodes
+                          .send("PUT", key, VALUE, "Authorization", "Bearer " + clientToken)
+                          .statusCode()
+                      == 200);
+      nodes.send("PUT", key, VALUE, "Authorization", "Bearer " + unknownToken);
+      sendAndDisconnect(
+          follower, "GET / HTTP/1.1\r\nAuthorization Bearer " + clientToken + "\r\n\r\n");
+      nodes.stop(0);
+      await().until(() -> appender.contains("cannot connect to"));
+    }
+    assertThat(String.join("", appender.events))
+        .contains(
+            "connected to",
+            "connection from",
+            "replied to a probe",
+            "requesting the vote of",
+            "this node replied to the vote request",
+            "ACCEPTED")
+        .doesNotContain(clusterToken, clientToken, unknownToken, VALUE);
   }
 
   private static void sendAndDisconnect(String node, String text) throws IOException {

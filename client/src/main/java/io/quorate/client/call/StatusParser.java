@@ -21,6 +21,8 @@ final class StatusParser {
   /** For leaders that do not report downtime: a probed follower is down after this much silence. */
   private static final long MAX_SILENCE_MILLIS = 1_500;
 
+  private static final String STARTING = "starting";
+
   private StatusParser() {}
 
   static ClusterStatus withoutLeader(LeaderSearch.Result found, String reason) {
@@ -91,6 +93,7 @@ final class StatusParser {
             .toList();
     return nodes.stream()
         .filter(node -> node.downtime().isEmpty() && !node.role().equals("learner"))
+        .filter(node -> !node.state().equals(STARTING))
         .map(Node::id)
         .filter(id -> !inspected.contains(id))
         .toList();
@@ -126,7 +129,7 @@ final class StatusParser {
         json.getString("id", ""),
         json.getString("url", ""),
         json.getBoolean("learner", false) ? "learner" : "follower",
-        json.getString("state", "unknown"),
+        json.getBoolean("starting", false) ? STARTING : json.getString("state", "unknown"),
         json.has("lag") ? OptionalLong.of(json.getLong("lag", 0)) : OptionalLong.empty(),
         json.getString("problem", ""),
         downtime(json),

@@ -207,6 +207,9 @@ public final class StatusJson {
     json.writeNumberField("in_flight", follower.inFlight());
     json.writePOJOField("last_contact_ms", follower.lastContactMillis());
     json.writePOJOField("down_ms", follower.downMillis());
+    if (follower.starting()) {
+      json.writeBooleanField("starting", true);
+    }
     json.writeStringField("problem", follower.problem());
     DelayError error = follower.delayError();
     json.writeObjectFieldStart("injected_delay_error_us");

@@ -10,6 +10,9 @@ final class FailureDetector {
 
   private static final int MAX_DOUBLINGS = 5;
 
+  /** A large store takes minutes to load. A node whose disk hangs must still be replaced. */
+  private static final int STARTING_POLLS_PER_MISS = 60;
+
   private record Suspect(long epoch, String url) {}
 
   private final long toleratedPolls;
@@ -17,6 +20,7 @@ final class FailureDetector {
   private @Nullable Suspect last;
   private long consecutivePolls;
   private int doublings;
+  private long startingPolls;
 
   /**
    * @param toleratedPolls for how many consecutive polls a node may be unreachable
@@ -34,6 +38,11 @@ final class FailureDetector {
     return failed;
   }
 
+  /** As {@link #recordMiss} for a node that loads its data, which gets much more time. */
+  boolean recordStarting(long epoch, String url) {
+    return ++startingPolls % STARTING_POLLS_PER_MISS == 0 && recordMiss(epoch, url);
+  }
+
   /** Backs off after the leader refused a change, because each attempt may stall writes. */
   void backOff() {
     doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
@@ -43,5 +52,6 @@ final class FailureDetector {
   void reset() {
     last = null;
     doublings = 0;
+    startingPolls = 0;
   }
 }

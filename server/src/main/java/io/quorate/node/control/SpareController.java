@@ -113,11 +113,17 @@ public final class SpareController {
         logOnce("no node needs replacing in the cluster of " + leader);
       }
     }
-    if (suspect != null && failureDetector.recordMiss(view.epoch(), suspect.url())) {
+    if (suspect != null && hasFailed(view.epoch(), suspect)) {
       replace(leader, suspect);
     } else {
       schedulePoll();
     }
+  }
+
+  private boolean hasFailed(long epoch, StatusView.Follower suspect) {
+    return suspect.starting()
+        ? failureDetector.recordStarting(epoch, suspect.url())
+        : failureDetector.recordMiss(epoch, suspect.url());
   }
 
   private void replace(HttpUrl leader, StatusView.Follower suspect) {

@@ -3,6 +3,7 @@ package io.quorate.node.control;
 import io.quorate.client.http.JsonObject;
 import io.quorate.cluster.HttpUrl;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,9 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
    * One follower.
    *
    * @param lost whether the leader is probing the follower instead of replicating to it
+   * @param starting whether the follower loads its data
    */
-  record Follower(String url, boolean lost, boolean learner) {}
+  record Follower(String url, boolean lost, boolean learner, boolean starting) {}
 
   /** Parses a response to {@code GET /v1/status}. Any other text yields a view without a leader. */
   static StatusView read(String status) {
@@ -35,7 +37,11 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
 
   private static Follower follower(JsonObject json) {
     boolean lost = "probing".equals(json.getString("state"));
-    return new Follower(json.getString("url", ""), lost, json.getBoolean("learner", false));
+    return new Follower(
+        json.getString("url", ""),
+        lost,
+        json.getBoolean("learner", false),
+        json.getBoolean("starting", false));
   }
 
   /** Whether the node at this URL is a follower or a learner. */
@@ -47,7 +53,7 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
   /**
    * The unreachable node that the node at this URL should have removed. Only a learner qualifies
    * while there is one, because membership changes one node at a time, or if the node at this URL
-   * is already a member.
+   * is already a member. A node that is starting comes last.
    */
   Optional<Follower> removalCandidate(String url) {
     if (followers == null) {
@@ -60,6 +66,6 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
                 follower.lost
                     && (follower.learner || !onlyLearner)
                     && !HttpUrl.areSame(follower.url, url))
-        .findFirst();
+        .min(Comparator.comparing(Follower::starting));
   }
 }

@@ -83,11 +83,14 @@ public final class FollowerLink {
   /** Called after each response to a batch, with the time. */
   private LongConsumer responseListener = nowNanos -> {};
 
-  /** Why the follower is unreachable; null when it is not. */
+  /** Why the follower does not reply; null when it does. */
   private @Nullable String loss;
 
   /** Whether {@link #loss} is a conflict of cluster or node identity, or of certificates. */
   private boolean foreign;
+
+  /** Whether {@link #loss} is that the follower loads its data. */
+  private boolean starting;
 
   /** The format of the last reply on this link. */
   private int repliedFormat = Formats.NONE;
@@ -145,9 +148,14 @@ public final class FollowerLink {
     return advertiseUrl;
   }
 
-  /** Why the follower is unreachable; null when it is not. */
+  /** Why the follower does not reply; null when it does. */
   public @Nullable String failure() {
     return loss;
+  }
+
+  /** Whether the follower's latest response was that it loads its data. */
+  public boolean isStarting() {
+    return starting && loss != null;
   }
 
   /**
@@ -264,10 +272,16 @@ public final class FollowerLink {
                     Formats.requiredBy(core.state())),
                 message),
         Kind.HEARTBEAT,
-        (reply, now) -> core.peers().onHeartbeatReply(follower, heartbeatNumber, reply, now));
+        (reply, now) -> {
+          if (!core.role().isLeader()) {
+            ElectionLog.onProbeReply(nodeId, reply);
+          }
+          core.peers().onHeartbeatReply(follower, heartbeatNumber, reply, now);
+        });
   }
 
   void requestVote(long number, VoteRequest request) {
+    ElectionLog.onVoteRequested(nodeId, request);
     post(
         Stream.CONTROL,
         ReplicationFormat.VOTE,
@@ -277,7 +291,10 @@ public final class FollowerLink {
                 format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
                 request),
         Kind.VOTE,
-        (reply, now) -> core.peers().onVoteReply(follower, number, reply, now));
+        (reply, now) -> {
+          ElectionLog.onVoteReply(nodeId, request, reply);
+          core.peers().onVoteReply(follower, number, reply, now);
+        });
   }
 
   void pull(long number, Pull pull) {
@@ -292,6 +309,7 @@ public final class FollowerLink {
   }
 
   void invite(Leadership ending) {
+    ElectionLog.onInvited(nodeId);
     post(
         Stream.CONTROL,
         ReplicationFormat.INVITE,
@@ -364,11 +382,14 @@ public final class FollowerLink {
     String message = tls.orElse(ConnectionFailure.describe(cause));
     foreign = cause instanceof ForeignNodeException || tls.isPresent();
     boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
-    String problem = incompatible ? message : "is unreachable: " + message;
+    starting = cause instanceof NodeStartingException;
+    String problem = incompatible || starting ? message : "is unreachable: " + message;
     if (incompatible && !problem.equals(loss)) {
       LOG.warn("follower {} {}", nodeId, problem);
-    } else if (loss == null) {
+    } else if (loss == null || (starting && !problem.equals(loss))) {
       LOG.info("follower {} {}", nodeId, problem);
+    } else {
+      LOG.debug("follower {} {}", nodeId, problem);
     }
     loss = problem;
     core.peers().onRequestFailed(follower, requestSession, System.nanoTime());
@@ -438,6 +459,10 @@ public final class FollowerLink {
 
     @Override
     public void onResponse(LinkResponse response) {
+      if (response.isFromStartingNode()) {
+        failed(new NodeStartingException());
+        return;
+      }
       int status = response.status();
       ReplyFormat.SentReply<R> message;
       try {

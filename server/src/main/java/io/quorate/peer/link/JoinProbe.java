@@ -78,6 +78,10 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
 
   @Override
   public void onResponse(LinkResponse response) {
+    if (response.isFromStartingNode()) {
+      retry("is still starting: try again once it has loaded its data");
+      return;
+    }
     int status = response.status();
     ByteBuf body = response.body();
     // A node with other settings still sends a reply, which names the mismatch.

@@ -174,6 +174,7 @@ public record NodeStatus(
    *     response
    * @param downMillis how long the follower has been unreachable during this leadership; null if it
    *     is not
+   * @param starting whether the follower responds, but still loads its data
    * @param problem why the follower is unavailable for quorums, such as data of another leadership;
    *     null when it is available
    * @param delayError how exact the injected delay was since the settings last changed
@@ -195,6 +196,7 @@ public record NodeStatus(
       long inFlight,
       @Nullable Long lastContactMillis,
       @Nullable Long downMillis,
+      boolean starting,
       @Nullable String problem,
       DelayError delayError,
       RoundTrip roundTrip,

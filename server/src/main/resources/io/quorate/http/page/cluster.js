@@ -16,6 +16,7 @@ const CUT_MARGIN = 22;
 function stateOf(follower) {
   // No count, because each change of the text redraws the picture and ends the animation.
   if (follower.state === 'streaming') return follower.behind ? 'behind' : 'up to date';
+  if (follower.starting) return 'starting';
   return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('probing', 'connecting').replace('_', ' ');
 }
 

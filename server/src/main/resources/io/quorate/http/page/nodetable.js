@@ -74,6 +74,9 @@ function roleOf({ state, role = 'unknown', health = [] }, follower) {
   const badge = (kind, text) => element('span', { class: `badge role ${kind}` }, text);
   /** @param {string[]} kinds */
   const has = (...kinds) => health.some(problem => kinds.includes(problem.kind));
+  if (state !== 'ok' && follower?.starting) {
+    return badge('unknown', 'starting');
+  }
   if (state !== 'ok') {
     return badge(state === 'unreachable' ? 'down' : 'unknown', ABSENCES[state]);
   }

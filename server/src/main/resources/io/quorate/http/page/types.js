@@ -32,6 +32,7 @@
  * @property {number} lag
  * @property {string} [zone]
  * @property {boolean} [learner]
+ * @property {boolean} [starting]
  * @property {number | null} [down_ms]
  */
 

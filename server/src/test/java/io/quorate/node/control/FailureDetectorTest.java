@@ -34,6 +34,15 @@ final class FailureDetectorTest {
     assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
+  @Test
+  void startingNodeGetsSixtyTimesAsLong() {
+    int polls = 1;
+    while (polls < 1_000 && !detector.recordStarting(2, "a")) {
+      polls++;
+    }
+    assertThat(polls).isEqualTo(60 * (pollsUntilFailure() + 1));
+  }
+
   private int pollsUntilFailure() {
     int polls = 0;
     while (polls < 1_000 && !detector.recordMiss(2, "a")) {

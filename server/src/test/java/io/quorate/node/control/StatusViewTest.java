@@ -3,6 +3,7 @@ package io.quorate.node.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,15 @@ final class StatusViewTest {
     assertThat(view.leader()).hasToString("http://l");
     assertThat(view.removalCandidate("http://spare").map(StatusView.Follower::url).orElse("nobody"))
         .isEqualTo(lost);
+  }
+
+  @Test
+  void nodeThatIsDownIsReplacedBeforeOneThatIsStarting() {
+    String status =
+        "{'followers':[{'url':'http://a','state':'probing','starting':true},{'url':'http://b','state':'probing'}]}";
+    assertThat(StatusView.read(status.replace('\'', '"')).removalCandidate("http://spare"))
+        .map(StatusView.Follower::url)
+        .hasValue("http://b");
   }
 
   @ParameterizedTest
