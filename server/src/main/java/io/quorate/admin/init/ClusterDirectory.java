@@ -137,6 +137,7 @@ final class ClusterDirectory {
             "TLS_CERT=" + CertificateAuthority.CERTIFICATE,
             "TLS_KEY=" + CertificateAuthority.KEY,
             "TLS_CA=" + CA_CERTIFICATE,
+            "UNSECURED_START=refuse",
             "AUTH_FILE=" + CLIENTS + "\n"));
   }
 
