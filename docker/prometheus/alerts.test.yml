@@ -14,6 +14,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
+              runbook: "docs/operate/monitoring.md#leadermissing"
               summary: no node accepts writes
               description: "Start or reconnect the missing nodes. With FAILOVER=manual, promote one."
   - name: a member that stays missing under two leaders
@@ -31,6 +32,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, follower: c}
             exp_annotations:
+              runbook: "docs/operate/monitoring.md#membermissing"
               summary: c is still a member, and counts as failed
               description: Start or repair it. If it is gone for good, as after kubectl scale, run quorate members --remove http://c, or helm upgrade with the new replicaCount.
   - name: a lagging follower, and stale metrics from a former leader
@@ -46,7 +48,9 @@ tests:
         alertname: FollowerLags
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, follower: c}
-            exp_annotations: {summary: "c is 1m 40s behind its leader"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#followerlags"
+              summary: "c is 1m 40s behind its leader"
   - name: no failure tolerated by three nodes (a), two nodes (b) and nodes in memory (c); one by three nodes (d)
     interval: 5s
     input_series:
@@ -70,7 +74,9 @@ tests:
         alertname: NoFailureTolerated
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "one more failure can stop writes; /v1/status of a says why"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#nofailuretolerated"
+              summary: "one more failure can stop writes; /v1/status of a says why"
   - name: damaged files on one of two nodes
     interval: 5s
     input_series:
@@ -81,7 +87,9 @@ tests:
         alertname: DamagedFiles
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a has set damaged files aside; check its disk"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#damagedfiles"
+              summary: "a has set damaged files aside; check its disk"
   - name: a replica that differs
     interval: 5s
     input_series:
@@ -92,7 +100,9 @@ tests:
         alertname: ReplicaDiffers
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: "a reports that replicas differ; its status names the node"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#replicadiffers"
+              summary: "a reports that replicas differ; its status names the node"
   - name: refused writes, and client errors
     interval: 5s
     input_series:
@@ -105,12 +115,16 @@ tests:
         alertname: WritesRefused
         exp_alerts:
           - exp_labels: {severity: warning, reason: disk_full}
-            exp_annotations: {summary: "writes are refused: disk_full, 1 a second"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#writesrefused"
+              summary: "writes are refused: disk_full, 1 a second"
       - eval_time: 120s
         alertname: LogDiskFull
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: "the log disk of a is full"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#logdiskfull"
+              summary: "the log disk of a is full"
   - name: a disk that stays nearly full, and one that a temporary file fills
     interval: 5s
     input_series:
@@ -122,6 +136,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook: "docs/operate/monitoring.md#logdisknearlyfull"
               summary: "the log disk of a is nearly full"
               description: Free space on the disk, or enlarge it.
   - name: a disk that stays slow, and a single slow fsync
@@ -135,6 +150,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook: "docs/operate/monitoring.md#logdiskslow"
               summary: "the log disk of a is slow"
               description: Check the disk and what else uses it, or replace it.
   - name: one write in ten without its quorum, held back for long, over a slow disk
@@ -152,17 +168,23 @@ tests:
         alertname: WritesTimeOut
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: more than one write in a hundred ends without its quorum}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#writestimeout"
+              summary: more than one write in a hundred ends without its quorum
       - eval_time: 120s
         alertname: PendingHeldBack
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "the oldest write without its quorum is 2m 0s old; held_back_by in /v1/status names it"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#pendingheldback"
+              summary: "the oldest write without its quorum is 2m 0s old; held_back_by in /v1/status names it"
       - eval_time: 400s
         alertname: DiskForceSlow
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "one fsync in a hundred on a takes more than 0.1 s"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#diskforceslow"
+              summary: "one fsync in a hundred on a takes more than 0.1 s"
   - name: an expiring certificate, unusable credential files, and token guessing
     interval: 5s
     input_series:
@@ -177,17 +199,23 @@ tests:
         alertname: CertificateExpires
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "the certificate of a expires in 13 days"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#certificateexpires"
+              summary: "the certificate of a expires in 13 days"
       - eval_time: 400s
         alertname: CredentialsStale
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, files: AUTH_FILE}
-            exp_annotations: {summary: "a cannot reload AUTH_FILE; its /v1/status says why"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#credentialsstale"
+              summary: "a cannot reload AUTH_FILE; its /v1/status says why"
       - eval_time: 400s
         alertname: LoginsRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a refuses 2 requests a second without valid credentials"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#loginsrefused"
+              summary: "a refuses 2 requests a second without valid credentials"
   - name: a heap full of live objects, and one full of garbage
     interval: 5s
     input_series:
@@ -204,7 +232,9 @@ tests:
         alertname: HeapNearlyFull
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "the heap of a is nearly full: 95% of it was live after its last full collection"}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#heapnearlyfull"
+              summary: "the heap of a is nearly full: 95% of it was live after its last full collection"
   - name: watches near the limit, below it, in a short burst, and turned off
     interval: 5s
     input_series:
@@ -222,5 +252,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
+              runbook: "docs/operate/monitoring.md#watchesnearlimit"
               summary: "the open watches of a are at 80% of its limit"
               description: Close unused watches, spread them over the nodes, or raise MAX_WATCHES.
+  - name: a backup that outlasts a failover, then stops, after which both nodes restart
+    interval: 1m
+    input_series:
+      - {series: 'quorate_backup_timestamp_seconds{instance="a"}', values: "0+60x3 180x10 0x10"}
+      - {series: 'quorate_backup_timestamp_seconds{instance="b"}', values: "0x3 240+60x6 600x3 0x10"}
+    alert_rule_test:
+      - {eval_time: 11m, alertname: BackupBehind, exp_alerts: []}
+      - eval_time: 20m
+        alertname: BackupBehind
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              runbook: "docs/operate/monitoring.md#backupbehind"
+              summary: the continuous backup is 10m 0s behind

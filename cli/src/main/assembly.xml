@@ -25,6 +25,8 @@
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
         <include>docs/**</include>
+        <include>docker/prometheus/alerts.yml</include>
+        <include>docker/grafana/dashboards/quorate.json</include>
         <include>charts/README.md</include>
         <include>charts/published/**</include>
         <include>bench/published/**</include>

@@ -97,7 +97,7 @@ podMonitor:
   interval: 15s
   # The labels by which your Prometheus selects monitors and rules.
   labels: {}
-  # Also creates a PrometheusRule with the alerts of docs/reference/metrics.md.
+  # Also creates a PrometheusRule with the alerts of docs/operate/monitoring.md.
   alerts: true
 
 backup:

@@ -38,6 +38,7 @@ import io.quorate.http.page.FiguresAction;
 import io.quorate.http.page.Page;
 import io.quorate.http.peer.ReplicationAction;
 import io.quorate.http.status.ArrivalsAction;
+import io.quorate.http.status.BackupReport;
 import io.quorate.http.status.ConvergenceAction;
 import io.quorate.http.status.NodeActions;
 import io.quorate.http.status.NodesAction;
@@ -253,7 +254,10 @@ final class RouteTable {
                 new ReplicationAction(replica),
                 options.bodies().maxReplicationBytes(),
                 budgets.replicationBodies())
-            .get(Paths.STATUS, Permission.METRICS, orLeader.apply(node::status))
+            .get(
+                Paths.STATUS,
+                Permission.METRICS,
+                orLeader.apply(new BackupReport(budgets.counts(), node::status)))
             .get(
                 Paths.NODES,
                 Permission.METRICS,

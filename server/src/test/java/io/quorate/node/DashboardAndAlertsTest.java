@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,11 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The dashboard and the alerts use only metrics that nodes have. */
+/** The dashboard, the alerts and their page use only metrics that nodes have. */
 final class DashboardAndAlertsTest {
 
   private static final Path DASHBOARD = Path.of("../docker/grafana/dashboards/quorate.json");
   private static final Path ALERTS = Path.of("../docker/prometheus/alerts.yml");
+  private static final Path MANUAL = Path.of("../docs/operate/monitoring.md");
   private static final Path SCRAPES = Path.of("../docker/prometheus/nodes.yml");
 
   private static final Pattern NON_METRIC_SYNTAX =
@@ -73,6 +75,9 @@ final class DashboardAndAlertsTest {
   void everyExpressionUsesExistingMetrics(@TempDir Path disks) throws Exception {
     List<String> expressions = new ArrayList<>(ofDashboard());
     expressions.addAll(ofAlerts());
+    List<String> signals = findAll("(?m)^\\| [^|]+ \\| `([^`]+)` \\|", MANUAL);
+    expressions.addAll(signals);
+    assertThat(signals).hasSizeGreaterThan(4);
     assertThat(ofDashboard()).hasSizeGreaterThan(20);
     assertThat(ofAlerts()).hasSizeGreaterThan(10);
     try (SmallCluster cluster = new SmallCluster(disks)) {
@@ -84,6 +89,24 @@ final class DashboardAndAlertsTest {
         assertThat(names(expression)).as(expression).isNotEmpty();
       }
     }
+  }
+
+  @Test
+  void everyAlertLinksToItsOwnSectionOfTheManual() throws Exception {
+    List<String> alerts = findAll("- alert: (\\w+)", ALERTS);
+    assertThat(findAll("(?m)^### (.+)", MANUAL)).containsExactlyInAnyOrderElementsOf(alerts);
+    assertThat(findAll("runbook: \"docs/operate/monitoring.md#(\\w+)\"", ALERTS))
+        .isNotEmpty()
+        .isEqualTo(alerts.stream().map(alert -> alert.toLowerCase(Locale.ROOT)).toList());
+  }
+
+  /** The first group of each match. */
+  private static List<String> findAll(String regex, Path file) throws Exception {
+    return Pattern.compile(regex)
+        .matcher(Files.readString(file))
+        .results()
+        .map(match -> match.group(1))
+        .toList();
   }
 
   @ParameterizedTest

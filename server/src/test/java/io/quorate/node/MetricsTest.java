@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.http.status.BackupReport;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -242,6 +244,55 @@ final class MetricsTest {
     assertThat(text.statusCode()).isEqualTo(200);
     assertThat(text.headers().firstValue("content-type"))
         .hasValue("text/plain; version=0.0.4; charset=utf-8");
+  }
+
+  @Test
+  void forwardedRequestsAreCountedOnceInTheCluster() throws Exception {
+    Scrape leaderBefore = cluster.scrape(cluster.leader());
+    Scrape followerBefore = cluster.scrape(cluster.follower());
+    String list =
+        "[{'op':'put','key':'a','value':'1'},{'op':'put','key':'b','value':'2'}]"
+            .replace('\'', '"');
+    expectForwarded(200, "PUT", "/v1/kv/k", "value");
+    expectForwarded(200, "POST", "/v1/writes", list);
+    expectForwarded(412, "PUT", "/v1/kv/k?if_match=9.9", "value");
+    expectForwarded(200, "GET", "/v1/kv/k?consistency=confirmed", "");
+
+    Scrape leader = cluster.scrape(cluster.leader());
+    assertThat(leader.grownSince(leaderBefore, "quorate_writes_total"))
+        .isEqualTo(
+            Map.of(
+                "quorate_writes_total{outcome=\"confirmed\"}", 3.0,
+                "quorate_writes_total{outcome=\"not_applied\"}", 1.0));
+    assertThat(leader.grownSince(leaderBefore, "quorate_reads_total"))
+        .isEqualTo(Map.of("quorate_reads_total{outcome=\"found\"}", 1.0));
+    assertThat(leader.grownSince(leaderBefore, "quorate_refusals_total"))
+        .isEqualTo(Map.of(refusals("write", "condition_unmet"), 1.0));
+    Scrape follower = cluster.scrape(cluster.follower());
+    for (String counter :
+        List.of("quorate_writes_total", "quorate_reads_total", "quorate_refusals_total")) {
+      assertThat(follower.grownSince(followerBefore, counter)).as(counter).isEmpty();
+    }
+  }
+
+  private void expectForwarded(int status, String method, String path, String body)
+      throws Exception {
+    HttpResponse<String> response =
+        cluster.send(method, cluster.follower(), path, body, "Follower-Writes", "forward");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+  }
+
+  @Test
+  void leaderExportsTheMomentThatABackupReportsThroughAFollower() throws Exception {
+    String metric = "quorate_backup_timestamp_seconds";
+    cluster.get(cluster.leader(), "/v1/status", BackupReport.HEADER, "soon");
+    assertThat(cluster.scrape(cluster.leader()).samples()).containsEntry(metric, 0.0);
+
+    long beforeMillis = System.currentTimeMillis();
+    cluster.get(cluster.follower(), "/v1/status?leader=true", BackupReport.HEADER, "600000");
+    long afterMillis = System.currentTimeMillis();
+    assertThat(cluster.scrape(cluster.leader()).samples().get(metric))
+        .isBetween((beforeMillis - 600_000) / 1e3, (afterMillis - 600_000) / 1e3);
   }
 
   @Test

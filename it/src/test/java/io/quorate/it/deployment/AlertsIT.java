@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.ManualPage;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AlertsIT {
 
   private static final Path RULES = Path.of("..", "docker", "prometheus", "alerts.test.yml");
+  private static final Path MANUAL = Path.of("..", "docs", "operate", "monitoring.md");
   private static final String PROMTOOL = "promtool";
 
   /** A gauge's value, or with a plus sign a counter's increase in a second. */
@@ -56,6 +58,7 @@ final class AlertsIT {
       StoreNearlyFull: quorate_problem{instance="a",kind="store_nearly_full"} 1
       WritesBlocked: quorate_problem{instance="a",kind="store_full"} 1
       NodeNotReady: quorate_problem{instance="b",kind="lease_expired"} 1
+      BackupBehind: quorate_backup_timestamp_seconds{instance="a"} 1
       CertificateExpires: quorate_certificate_days_left{instance="a"} 13
       CredentialsStale: quorate_credentials_stale{instance="a"} 1
       LoginsRefused: quorate_refusals_total{request="read",reason="unauthenticated"} +2
@@ -70,6 +73,7 @@ final class AlertsIT {
       quorate_log_bytes{instance="a"} 1
       quorate_uptime_seconds{instance="a"} 90000
       quorate_last_agreement_timestamp_seconds{instance="a"} +1
+      quorate_backup_timestamp_seconds{instance="a"} 0
       quorate_watchers{instance="a"} 799
       quorate_watchers_limit{instance="a"} 1000
       quorate_follower_connected{instance="a",follower="b"} 1
@@ -166,16 +170,33 @@ final class AlertsIT {
     assertPasses(RULES);
   }
 
+  @Test
+  void configurationsOfTheManualAreValid(@TempDir Path files) throws Exception {
+    List<ManualPage.Block> blocks = ManualPage.read(MANUAL, "yaml").blocks();
+    assertThat(blocks).hasSize(2);
+    Files.copy(RULES.resolveSibling("alerts.yml"), files.resolve("alerts.yml"));
+    Files.writeString(files.resolve("quorate-token"), "token");
+    for (ManualPage.Block block : blocks) {
+      Path config = Files.writeString(files.resolve("prometheus.yml"), block.code());
+      assertThat(promtool("check", "config", config)).contains("rules found");
+    }
+  }
+
   private static void assertPasses(Path tests) throws Exception {
+    assertThat(promtool("test", "rules", tests)).contains("SUCCESS");
+  }
+
+  /** Returns the output of a command that must succeed. */
+  private static String promtool(String verb, String object, Path file) throws Exception {
     assumeTrue(
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(folder -> Path.of(folder, PROMTOOL).toFile().canExecute()),
         "promtool is not installed");
     Process promtool =
         Command.start(
-            new ProcessBuilder(PROMTOOL, "test", "rules", tests.toString())
-                .redirectErrorStream(true));
+            new ProcessBuilder(PROMTOOL, verb, object, file.toString()).redirectErrorStream(true));
     String printed = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(promtool.waitFor()).as(printed).isZero();
+    return printed;
   }
 }

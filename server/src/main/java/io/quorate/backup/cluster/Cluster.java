@@ -15,6 +15,7 @@ import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
 import io.quorate.command.Advice;
 import io.quorate.core.data.Revision;
+import io.quorate.http.status.BackupReport;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
 import java.io.IOException;
@@ -33,6 +34,8 @@ public final class Cluster implements AutoCloseable {
 
   /** Makes a follower forward a request that it could serve itself. */
   private static final String FROM_LEADER = "?leader=true&timeout=1s";
+
+  private static final Request LEADER_STATUS = Request.get("/v1/status" + FROM_LEADER);
 
   private static final String HEARTBEAT = "100ms";
 
@@ -112,11 +115,21 @@ public final class Cluster implements AutoCloseable {
 
   /** Requests the leader's status through this node. */
   public LeaderStatus status(NodeReport contact) throws ClusterException {
+    return status(contact, LEADER_STATUS);
+  }
+
+  /** The same, and reports the age of the latest moment that the backup can restore. */
+  public LeaderStatus status(NodeReport contact, Duration age) throws ClusterException {
+    return status(
+        contact, LEADER_STATUS.withHeader(BackupReport.HEADER, Long.toString(age.toMillis())));
+  }
+
+  private LeaderStatus status(NodeReport contact, Request request) throws ClusterException {
     NodeUrl node = contact.url();
     long sentMillis = System.currentTimeMillis();
     Response response;
     try {
-      response = transport.send(node, Request.get("/v1/status" + FROM_LEADER), timeout);
+      response = transport.send(node, request, timeout);
     } catch (IOException failed) {
       throw ClusterException.of(node, failed);
     }

@@ -26,7 +26,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +70,9 @@ final class Bases implements AutoCloseable {
   /** The newest base, once it was read in full and found intact; null while a base is due. */
   private @Nullable BaseFile verified;
 
+  /** The run whose newest base is known to be intact; null if there is none. */
+  private volatile @Nullable Long restorableRun;
+
   /** The size of the newest base, which the next one is expected to have too. */
   private long baseBytes;
 
@@ -95,6 +100,11 @@ final class Bases implements AutoCloseable {
   /** Only a base has the members and the mark of a secured cluster, so a change needs a new one. */
   void onNewLeader(SnapshotFile.Head head) {
     newLeader.set(head);
+  }
+
+  /** The age of the latest moment; empty while no base makes that moment restorable. */
+  Optional<Duration> restorableAge() {
+    return Optional.ofNullable(restorableRun).flatMap(writer::savedAge);
   }
 
   /** A thread that has ended must end the backup, which would get no more bases. */
@@ -222,14 +232,20 @@ final class Bases implements AutoCloseable {
   private boolean needsBase(Catalog catalog, SnapshotFile.@Nullable Head leader)
       throws DamagedFileException {
     RecordedRun run = catalog.lastRun();
-    if (run == null || retention.needsBase(run, System.currentTimeMillis())) {
+    if (run == null || run.bases().isEmpty()) {
+      restorableRun = null;
+      return true;
+    }
+    if (retention.needsBase(run, System.currentTimeMillis())) {
       return true;
     }
     BaseFile newest = run.bases().get(run.bases().size() - 1);
     boolean wasRead = verified != null && verified.path().equals(newest.path());
     if (cleaner.isKnownDamaged(newest) || (!wasRead && !cleaner.isIntact(newest))) {
+      restorableRun = null;
       return true;
     }
+    restorableRun = run.origin().run();
     if (leader != null && !hasSameConfiguration(leader, BaseFile.headOf(newest.path()))) {
       return true;
     }
@@ -262,6 +278,7 @@ final class Bases implements AutoCloseable {
         throw new ClusterException("the snapshot was not confirmed before a failover or a gap");
       }
       verified = new BaseFile(path, base, 0);
+      restorableRun = start.run();
       reporter.base(path, base.revision(), base.bytes());
     } finally {
       if (lock.isHeld()) {

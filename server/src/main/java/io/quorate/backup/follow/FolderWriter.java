@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,9 @@ final class FolderWriter implements Closeable {
 
   /** Invariant: mark.version <= position.version. */
   private Mark mark = new Mark(0, 0, 0);
+
+  /** The latest mark that this writer has fsynced; null before its first file. */
+  private @Nullable Mark savedMark;
 
   private boolean dirty;
   private long blocks;
@@ -257,6 +261,15 @@ final class FolderWriter implements Closeable {
     }
   }
 
+  /** The age of the latest fsynced mark; empty unless this writer records that run. */
+  synchronized Optional<Duration> savedAge(long run) {
+    if (savedMark == null || origin == null || origin.run() != run) {
+      return Optional.empty();
+    }
+    long millis = System.currentTimeMillis() - savedMark.receivedMillis();
+    return Optional.of(Duration.ofMillis(Math.max(0, millis)));
+  }
+
   /** How many blocks this writer has fsynced. */
   synchronized long blocks() {
     return blocks;
@@ -272,6 +285,7 @@ final class FolderWriter implements Closeable {
         failure = failed;
         throw failed;
       }
+      savedMark = mark;
       dirty = false;
       blocks++;
       flushedNanos = System.nanoTime();
@@ -302,6 +316,7 @@ final class FolderWriter implements Closeable {
       failure = failed;
       throw failed;
     }
+    savedMark = mark;
     number++;
     createdNanos = System.nanoTime();
   }

@@ -5,12 +5,15 @@ import io.quorate.backup.cluster.ClusterException;
 import io.quorate.backup.cluster.LeaderStatus;
 import io.quorate.backup.cluster.WriteStream;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Polls one leader's status for marks, and ends the watch when that leader no longer serves. A
- * leader that is cut off keeps sending heartbeats while its successor confirms writes.
+ * leader that is cut off keeps sending heartbeats while its successor confirms writes. Each poll
+ * also tells the leader how current the backup is.
  */
 final class MarkPoller implements AutoCloseable {
 
@@ -19,6 +22,7 @@ final class MarkPoller implements AutoCloseable {
   private final Cluster cluster;
   private final LeaderStatus leader;
   private final FolderWriter writer;
+  private final Bases bases;
   private final FreeSpace space;
   private final WriteStream stream;
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -27,11 +31,13 @@ final class MarkPoller implements AutoCloseable {
       Cluster cluster,
       LeaderStatus leader,
       FolderWriter writer,
+      Bases bases,
       FreeSpace space,
       WriteStream stream) {
     this.cluster = cluster;
     this.leader = leader;
     this.writer = writer;
+    this.bases = bases;
     this.space = space;
     this.stream = stream;
   }
@@ -45,7 +51,11 @@ final class MarkPoller implements AutoCloseable {
   private void run() {
     try (stream) {
       while (!stopped.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-        LeaderStatus status = cluster.status(leader.contact());
+        Optional<Duration> age = bases.restorableAge();
+        LeaderStatus status =
+            age.isPresent()
+                ? cluster.status(leader.contact(), age.get())
+                : cluster.status(leader.contact());
         if (!status.isSameLeadership(leader)) {
           return;
         }

@@ -229,7 +229,7 @@ public final class Recorder {
       return;
     }
     try (WriteStream stream = watch(leader, writer);
-        MarkPoller poller = new MarkPoller(cluster, leader, writer, space, stream)) {
+        MarkPoller poller = new MarkPoller(cluster, leader, writer, bases, space, stream)) {
       // A watch does not name its cluster, so the status is checked before and after it opens.
       writer.addMark(confirm(leader));
       connected = true;

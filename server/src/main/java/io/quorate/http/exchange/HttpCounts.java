@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -40,6 +41,9 @@ public final class HttpCounts {
   public final LongAdder handshakes = new LongAdder();
 
   public final LongAdder failedHandshakes = new LongAdder();
+
+  /** The latest moment that a continuous backup has reported, in Unix time; 0 if none has. */
+  public final AtomicLong backupMillis = new AtomicLong();
 
   /** Who sends which requests. */
   public final ActivitySampler activity;

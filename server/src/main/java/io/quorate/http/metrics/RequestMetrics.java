@@ -43,6 +43,10 @@ final class RequestMetrics {
         "quorate_connections_refused",
         "Connections refused because of MAX_CONNECTIONS.",
         List.of(Sample.of(counts.refusedConnections.sum())));
+    families.gauge(
+        "quorate_backup_timestamp_seconds",
+        "Latest moment that a continuous backup can restore, as reported to this node; 0 if none.",
+        counts.backupMillis.get() / 1e3);
   }
 
   private static List<Sample> byOutcome(

@@ -12,6 +12,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.http.status.BackupReport;
 import io.quorate.log.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,6 +46,8 @@ final class ScriptedNode implements AutoCloseable {
   /** The value at index i has version i + 1. */
   private final List<String> values = new CopyOnWriteArrayList<>();
 
+  private final List<String> reportedAges = new CopyOnWriteArrayList<>();
+
   /** A watch ends when this changes. */
   private final AtomicInteger disconnects = new AtomicInteger();
 
@@ -75,6 +78,11 @@ final class ScriptedNode implements AutoCloseable {
     disconnects.incrementAndGet();
   }
 
+  /** The backup's age in each request for the status; empty for one that has none. */
+  List<String> reportedAges() {
+    return List.copyOf(reportedAges);
+  }
+
   void dropHistory() {
     historyStart = values.size();
   }
@@ -92,6 +100,8 @@ final class ScriptedNode implements AutoCloseable {
       if (fault != null && fault.remaining().getAndDecrement() > 0) {
         sendError(exchange, fault.status(), fault.type());
       } else if (path.equals("/v1/status")) {
+        reportedAges.add(
+            Objects.toString(exchange.getRequestHeaders().getFirst(BackupReport.HEADER), ""));
         sendStatus(exchange);
       } else if (path.equals("/v1/snapshot")) {
         sendSnapshot(exchange);
