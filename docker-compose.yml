@@ -16,7 +16,8 @@
 # others replace a failed leader. If release 0.1 created the volumes, set FAILOVER=automatic once to enable that.
 # docker compose down keeps the volumes, down --volumes removes them, and can remove the backup's too.
 #
-# Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, FAILOVER and FOLLOWER_WRITES of the nodes;
+# Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, LOG_LEVEL, FAILOVER, FOLLOWER_WRITES, AUDIT_PREFIXES,
+# MIN_WRITE_QUORUM and UNSECURED_START of the nodes;
 # QUORATE_PORTS, all but the last digit of the ports (908 gives 9080 to 9085); QUORATE_TAG of the images; REVISION, shown
 # in their labels; BACKUP_KEEP_FOR, how far back the continuous backup reaches, and BACKUP_MIN_FREE, the space that it
 # leaves free.
@@ -56,9 +57,13 @@ x-watcher: &watcher
 
 x-environment: &environment
   LOG_FORMAT: "${LOG_FORMAT:-text}"
+  LOG_LEVEL: "${LOG_LEVEL:-}"
+  MIN_WRITE_QUORUM: "${MIN_WRITE_QUORUM:-}" # a restore needs the value of the cluster that was backed up
   FAILOVER: "${FAILOVER:-}" # empty: the cluster's stored setting
   FOLLOWER_WRITES: "${FOLLOWER_WRITES:-redirect}"
   AUDIT_PREFIXES: "${AUDIT_PREFIXES:-}"
+  # A command that lacks docker-compose.closed.yml must not serve the data of a secured cluster.
+  UNSECURED_START: "${UNSECURED_START:-refuse}"
   EVENT_LOOPS: 1 # the nodes share one machine
   DATA_DIR: /var/lib/quorate
 

@@ -24,6 +24,8 @@ services:
       # Any node accepts any request, so one address is enough.
       FOLLOWER_WRITES: forward
       DATA_DIR: /var/lib/quorate
+      # A deployment that lacks your security settings must not serve the data of a secured cluster.
+      UNSECURED_START: "${UNSECURED_START:-refuse}"
     networks:
       clients: {aliases: [quorate]}
     ports:

@@ -61,6 +61,8 @@ spec:
             - {name: DATA_DIR, value: /var/lib/quorate}
             # For backup - and import. An emptyDir would block kubectl drain and the cluster autoscaler.
             - {name: TMPDIR, value: /var/lib/quorate}
+            # An apply without the component "closed" must not serve the data of a secured cluster.
+            - {name: UNSECURED_START, value: refuse}
           ports:
             - {name: http, containerPort: 8080}
           # While a node recovers from disk or catches up, /livez returns 200 and /readyz does not. So a recovering node
