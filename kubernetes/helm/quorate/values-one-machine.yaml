@@ -17,3 +17,6 @@ continuousBackup:
     requests: {cpu: 50m}
 env:
   EVENT_LOOPS: 1
+  # With the defaults, a full store would need more than these volumes have.
+  SEGMENT_BYTES: 16777216
+  SNAPSHOT_BYTES: 67108864

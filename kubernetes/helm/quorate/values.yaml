@@ -33,7 +33,7 @@ toolResources:
   requests: {cpu: 250m, memory: 128Mi}
   limits: {memory: 1Gi}
 
-# The volume of each node. Fixed once installed.
+# The volume of each node: five times the store, plus 1 GiB. Fixed once installed.
 persistence:
   size: 5Gi
   # Default: the cluster's default class.
@@ -113,7 +113,7 @@ backup:
 # A pod that copies every confirmed write to a volume, for quorate history, revert and restore --at.
 continuousBackup:
   enabled: false
-  # How far back it reaches. Deleted values stay on the volume for that long.
+  # How far back it reaches. Deleted values stay on the volume somewhat longer: see docs/operate/backups.md.
   keepFor: 7d
   # It gives up its oldest moments to leave this much of the volume free. Set auto if the volume shares a disk with nodes.
   minFree: 256Mi

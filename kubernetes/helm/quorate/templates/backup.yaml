@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- if .Values.backup.enabled }}
 apiVersion: batch/v1
 kind: CronJob

@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- /* With --reuse-values, a release that an earlier chart installed has none of these values, not even the defaults. */}}
 {{- $backup := .Values.continuousBackup | default dict }}
 {{- if $backup.enabled }}

@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- if ge (mul 2 .Values.podDisruptionBudget.maxUnavailable) (int .Values.replicaCount) }}
 {{- fail "podDisruptionBudget.maxUnavailable: a drain could stop the cluster; takes less than half of replicaCount" }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- $script := .Files.Get "files/members.sh" }}
 # Removes members while their pods still run. If that fails, so does the upgrade, before any pod stops.
 apiVersion: batch/v1

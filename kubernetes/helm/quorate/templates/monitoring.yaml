@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- if .Values.podMonitor.enabled }}
 {{- $name := include "quorate.name" . }}
 {{- $cluster := printf "%s/%s" .Release.Namespace $name }}

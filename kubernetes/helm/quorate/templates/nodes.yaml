@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- $name := include "quorate.name" . }}
 {{- $tls := include "quorate.tls" . }}
 {{- $scheme := include "quorate.scheme" . }}
@@ -37,6 +38,10 @@
 {{- end }}
 {{- if and (not $live) (eq $tls "off") (not $allowed) (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name)) $secured }}
 {{- fail (printf "security.enabled: the volumes of a secured cluster would be served unauthenticated; set it to true, or delete the ConfigMap %s-secured if the volumes belong to another cluster" $name) }}
+{{- end }}
+{{- /* A backup of an earlier release has no mark by which the nodes could refuse it. */}}
+{{- if and (not $live) (eq $tls "off") (not $allowed) .Values.restore.enabled $secured }}
+{{- fail (printf "security.enabled: the secured cluster %s would be restored unauthenticated; set it to true, or set security.allowUnsecured=true" $name) }}
 {{- end }}
 {{- /* After a rollback that the nodes have refused, the pods that still serve have TLS. */}}
 {{- $refused := and $secured (ne (dig "status" "currentRevision" "" $live) (dig "status" "updateRevision" "" $live)) }}

@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 {{- /* Each secret is generated once, and then read back from the cluster. Like the volumes, it outlives the release. */}}
 {{- $name := include "quorate.name" . }}
 {{- $namespace := .Release.Namespace }}
@@ -29,7 +30,7 @@
 {{- end }}
 
 {{- if and $security.enabled (not $security.existingCertificateSecret) }}
-{{- $hosts := prepend $security.extraNames "localhost" }}
+{{- $hosts := prepend ($security.extraNames | default list) "localhost" }}
 {{- range list "" (print "." $namespace) (printf ".%s.svc" $namespace) (printf ".%s.svc.%s" $namespace .Values.clusterDomain) }}
 {{- $hosts = concat $hosts (list (print $name .) (printf "*.%s-nodes%s" $name .)) }}
 {{- end }}
@@ -81,7 +82,7 @@ data: {{- toYaml $certificate | nindent 2 }}
 
 {{- if and $security.enabled (not $security.existingTokenSecret) }}
 {{- $stored := lookup "v1" "Secret" $namespace (print $name "-clients") }}
-{{- $lines := $security.clients }}
+{{- $lines := $security.clients | default list }}
 ---
 apiVersion: v1
 kind: Secret

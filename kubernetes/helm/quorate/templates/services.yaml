@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 # For clients: any node that is ready.
 apiVersion: v1
 kind: Service

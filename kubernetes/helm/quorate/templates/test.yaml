@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,3 +1,4 @@
+{{- include "quorate.restoreEmptiedSections" . -}}
 # The temporary pods of kubectl-quorate. One that is left behind ends after a day.
 apiVersion: v1
 kind: ConfigMap

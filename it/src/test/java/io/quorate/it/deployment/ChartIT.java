@@ -58,7 +58,7 @@ final class ChartIT {
     // The selectors of release 1.0 are immutable, and its certificates may lack the advertised
     // names.
     String chartOnly =
-        "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE|UNSECURED_START)/.*";
+        "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE)/.*";
     chart.keySet().removeIf(path -> path.matches(chartOnly));
     chart.replaceAll(
         (path, value) ->
@@ -223,6 +223,25 @@ final class ChartIT {
   void valuesOfAnEarlierChartSuffice() {
     assertThat(render("quorate", "continuousBackup=null"))
         .isEqualTo(render("quorate", "replicaCount=3"));
+  }
+
+  /** YAML reads a key without entries as null. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "env=null,podLabels=null,podAnnotations=null,nodeSelector=null,tolerations=null",
+        "image=null,persistence=null,service=null,spread=null,podDisruptionBudget=null",
+        "security=null,networkPolicy=null,podMonitor=null,backup=null,restore=null"
+      })
+  void emptiedSectionIsTheSameAsNone(String emptied) {
+    assertThat(render("quorate", emptied)).isEqualTo(render("quorate", "replicaCount=3"));
+  }
+
+  @Test
+  void securedReleaseTakesEmptiedLists() {
+    String emptied = "security.enabled=true,security.clients=null,security.extraNames=null";
+    assertThat(render("quorate", emptied).keySet())
+        .isEqualTo(render("quorate", "security.enabled=true").keySet());
   }
 
   @Test
