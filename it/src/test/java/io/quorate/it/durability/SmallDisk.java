@@ -1,5 +1,7 @@
 package io.quorate.it.durability;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
@@ -11,8 +13,8 @@ import java.util.List;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A small file system in memory. Mounting it needs root, or {@code CI=true} and sudo without a
- * password. Otherwise the test is skipped.
+ * A file system in memory or in a sparse file. Mounting it needs root, or {@code CI=true} and sudo
+ * without a password. Otherwise the test is skipped.
  */
 public final class SmallDisk implements AutoCloseable {
 
@@ -30,14 +32,28 @@ public final class SmallDisk implements AutoCloseable {
    * @param mountPoint a path that does not exist yet
    */
   public static SmallDisk mount(Path mountPoint, int megabytes) {
+    return mount(mountPoint, "tmpfs", "size=" + megabytes + "m", "quorate-it");
+  }
+
+  private static SmallDisk mount(Path mountPoint, String type, String options, String source) {
     Unchecked.run(() -> Files.createDirectory(mountPoint));
-    String size = "size=" + megabytes + "m";
-    if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", mountPoint.toString())) {
-      String line = "the full-disk test is skipped: no tmpfs can be mounted here";
+    if (!run("mount", "-t", type, "-o", options, source, mountPoint.toString())) {
+      String line = "the test is skipped: no " + type + " can be mounted here";
       System.out.println(line);
       throw new TestAbortedException(line);
     }
     return new SmallDisk(mountPoint);
+  }
+
+  /** Mounts a new ext4 with default settings, whose file lies beside the mount point. */
+  public static SmallDisk mountExt4(Path mountPoint, long bytes) throws IOException {
+    String image = mountPoint + ".ext4";
+    try (RandomAccessFile file = new RandomAccessFile(image, "rw")) {
+      file.setLength(bytes);
+    }
+    var format = new ProcessBuilder("mkfs.ext4", "-q", "-E", "root_owner,lazy_journal_init", image);
+    assumeTrue(Command.succeeds(format), "mkfs.ext4 does not run here");
+    return mount(mountPoint, "ext4", "loop,noinit_itable", image);
   }
 
   private static boolean run(String... command) {

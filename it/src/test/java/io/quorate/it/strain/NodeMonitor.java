@@ -22,7 +22,7 @@ final class NodeMonitor {
   /** By default, the store gets half of the heap, which gets 55 % of the memory. */
   private static final long MAX_STORE_BYTES = MEMORY_BYTES * 55 / 100 / 2;
 
-  /** "Size a cluster" asks for a disk of four times the store, plus 1 GiB. */
+  /** The bound of "Disk use" in docs/internals/log.md. */
   static final long MAX_DISK_BYTES = 4 * MAX_STORE_BYTES + (1L << 30);
 
   /** Prints lines of a name and a size in KiB. */
