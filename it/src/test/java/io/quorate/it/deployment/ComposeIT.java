@@ -1,11 +1,16 @@
 package io.quorate.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import io.quorate.it.cli.Installation;
+import io.quorate.it.manual.Runs;
+import io.quorate.it.manual.ShellBlock;
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -15,7 +20,6 @@ import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.container.Hardening;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -55,6 +59,13 @@ import org.opentest4j.TestAbortedException;
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 @Order(1) // the longest test starts first
 final class ComposeIT {
+
+  private static final String README = "README.md";
+  private static final String INSTALL = "docs/start/install.md";
+  private static final String DEPLOY = "docs/operate/deploy.md";
+  private static final String BACKUPS = "docs/operate/backups.md";
+  private static final String UPGRADE = "docs/operate/upgrade.md";
+  private static final String ACCESS = "docs/operate/access.md";
 
   private static final int FOLLOWERS = 5;
   private static final int WRITES = 200;
@@ -305,8 +316,20 @@ final class ComposeIT {
                 assertThat(container.getState().getExitCodeLong()).as(service).isZero());
   }
 
+  /** The nodes are stopped, so the block's write has to wait for them. */
   @Test
   @Order(8)
+  @Runs(page = README, blocks = "docker compose up")
+  void firstBlockOfTheReadmeWaitsForTheCluster() {
+    assumeFalse(Access.isSecured(), "the README's cluster is unauthenticated");
+    try (Terminal terminal = project().terminal()) {
+      terminal.run(ShellBlock.of(README, "docker compose up"));
+    }
+    assertThat(value("greeting")).contains("hello");
+  }
+
+  @Test
+  @Order(9)
   void clusterKeepsItsDataWhenAllNodesAreStoppedOrKilled() {
     project().compose("up", "--detach");
     awaitSixHealthyNodes();
@@ -326,7 +349,7 @@ final class ComposeIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void recreatedClusterKeepsItsDataAndAppliesANewQuorum() {
     project().compose("down");
     project().setVariable("WRITE_QUORUM", "2");
@@ -337,30 +360,6 @@ final class ComposeIT {
         () -> assertThat(leader().status().path("write_quorum").asInt()).isEqualTo(2));
     assertThat(value("kept")).contains("kept");
     assertThat(leader().put("key", "goes on", "").status()).isEqualTo(200);
-  }
-
-  @Test
-  @Order(10)
-  @Tag("soak")
-  void backupRestoresEmptiedVolumes() {
-    Path backup = project().directory().resolve("backup");
-    assertThat(leader().put("key", "in the backup", "w=all").status()).isEqualTo(200);
-    node(2).snapshot(backup);
-    assertThat(leader().put("key", "after the backup", "").status()).isEqualTo(200);
-    project().compose("stop");
-    for (int number = 0; number <= FOLLOWERS; number++) {
-      String node = number == 0 ? "leader" : "follower-" + number;
-      emptyVolume(node);
-      Redirect input = Redirect.from(backup.toFile());
-      String printed =
-          project().compose(input, "run", "--rm", "--no-deps", "-T", node, "restore", "-");
-      assertThat(printed).contains("restored", " to /var/lib/quorate");
-    }
-    project().compose("up", "--detach");
-    awaitSixHealthyNodes();
-
-    assertThat(value("key")).contains("in the backup");
-    assertThat(leader().convergence("20s").path("converged").toString()).isEqualTo("true");
   }
 
   @Test
@@ -390,11 +389,11 @@ final class ComposeIT {
     return node(number).status().path("incarnation").asText();
   }
 
-  /** Runs last, because the other tests expect only the nodes' containers. */
+  /** Runs late, because the earlier tests expect only the nodes' containers. */
   @Test
   @Order(12)
   void continuousBackupBringsBackADeletedKey() {
-    project().compose("up", "--detach", "--no-deps", "backup");
+    project().compose("up", "--detach", "backup");
     InspectContainerResponse backup = Objects.requireNonNull(project().containers().get("backup"));
     // The engine would run the health check only after a minute.
     String[] healthCheck =
@@ -411,5 +410,115 @@ final class ComposeIT {
         .compose(("run --rm backup revert undo/ --from backups --yes --at " + revision).split(" "));
 
     assertThat(value("undo/key")).contains("precious");
+  }
+
+  @Test
+  @Order(13)
+  @Tag("soak")
+  @Runs(page = DEPLOY, blocks = "docker compose up")
+  @Runs(page = INSTALL, blocks = "docker compose up")
+  @Runs(
+      page = BACKUPS,
+      blocks = {"--profile backup", "--entrypoint tar"})
+  void blocksOfTheManualRunOnTheRunningCluster(@TempDir Path home) throws IOException {
+    try (Terminal terminal = project().terminal()) {
+      terminal.run(ShellBlock.of(DEPLOY, "docker compose up"));
+      assertThat(terminal.run(ShellBlock.of(INSTALL, "docker compose up"))).contains("of 6 nodes");
+      terminal.replacing("--at 10m", "--at " + leader().put("config/name", "shop", "").revision());
+      assertThat(leader().delete("config/name", "").status()).isEqualTo(200);
+      assertThat(terminal.run(ShellBlock.of(BACKUPS, "--profile backup")))
+          .contains("create\tconfig/name");
+
+      terminal.type("PATH='" + new Installation(home).home() + "/bin':$PATH");
+      ShellBlock copy = ShellBlock.of(BACKUPS, "--entrypoint tar");
+      terminal.run(copy);
+      assertThat(terminal.attempt(copy).status()).as("over the first copy").isNotZero();
+    }
+  }
+
+  @Test
+  @Order(14)
+  @Tag("soak")
+  @Runs(
+      page = BACKUPS,
+      blocks = {"docker/restore --at", ".replaced-1", "--discard"})
+  void clusterIsRestoredToAMomentAndBack() {
+    String moment = leader().put("key", "at the moment", "").revision();
+    assertThat(leader().put("key", "later", "w=all").status()).isEqualTo(200);
+    try (Terminal terminal = project().terminal()) {
+      terminal.type("chmod +x docker/restore");
+      ShellBlock toMoment = ShellBlock.of(BACKUPS, "docker/restore --at");
+      assertThat(terminal.attempt(toMoment).printed()).contains("nothing was changed");
+      assertThat(value("key")).contains("later");
+
+      terminal.replacing("--at 10m", "--at " + moment).run(toMoment);
+      awaitValue("key", "at the moment");
+
+      terminal.run(ShellBlock.of(BACKUPS, ".replaced-1"));
+      awaitValue("key", "later");
+      terminal.run(ShellBlock.of(BACKUPS, "--discard"));
+      assertThat(terminal.type("docker compose exec -T leader ls -A /var/lib/quorate"))
+          .doesNotContain(".re");
+    }
+  }
+
+  private void awaitValue(String key, String expected) {
+    Eventually.asserted(START_LIMIT, () -> assertThat(value(key)).contains(expected));
+  }
+
+  /** Runs last, because the clients of the other tests have no credentials. */
+  @Test
+  @Order(15)
+  @Tag("soak")
+  @Runs(
+      page = ACCESS,
+      blocks = {"COMPOSE_FILE", "credentials token"})
+  @Runs(page = UPGRADE, blocks = "docker compose build")
+  @Runs(page = BACKUPS, blocks = "docker/restore backup")
+  void securedClusterStaysSecuredUntilItIsOpenedOnPurpose() {
+    assumeFalse(Access.isSecured(), "this run's cluster is secured from its start");
+    assertThat(leader().put("key", "secret", "w=all").status()).isEqualTo(200);
+    leader().snapshot(project().directory().resolve("backup"));
+    project().compose("rm", "--stop", "--force", "backup");
+    try (Terminal terminal = project().terminal()) {
+      terminal.run(ShellBlock.of(ACCESS, "COMPOSE_FILE"));
+      terminal.run(ShellBlock.of(ACCESS, "credentials token"));
+      String clients = "docker compose exec -T leader cat /access/clients";
+      assertThat(terminal.type(clients)).contains("shop").doesNotContain("compose-backup");
+
+      terminal.run(ShellBlock.of(UPGRADE, "docker compose build"));
+      assertSecured(terminal, 1);
+      terminal.run(ShellBlock.of(BACKUPS, "docker/restore backup"));
+      assertSecured(terminal, 0);
+
+      terminal.type("docker compose --profile backup up --detach");
+      assertThat(terminal.type(clients)).contains("compose-backup");
+      String isCurrent =
+          "docker compose exec -T backup quorate verify backups --quick --max-age 5s";
+      Eventually.asserted(START_LIMIT, () -> terminal.type(isCurrent));
+      terminal.type("docker compose rm --stop --force backup");
+
+      terminal.type("rm .env && docker compose up --detach");
+      for (String node : List.of("leader", "follower-1")) {
+        Eventually.asserted(
+            START_LIMIT,
+            () ->
+                assertThat(terminal.type("docker compose logs " + node))
+                    .contains("has the data of a secured cluster")
+                    .doesNotContain("WARN"));
+      }
+      assertThat(terminal.enter("curl -sf http://127.0.0.1:8080/v1/kv/key").status()).isNotZero();
+
+      terminal.type("UNSECURED_START=allow docker compose up -d");
+      awaitValue("key", "secret");
+    }
+  }
+
+  private static void assertSecured(Terminal terminal, int node) {
+    String read = "curl -s --cacert out/access/ca.pem https://127.0.0.1:808" + node + "/v1/kv/key";
+    String token = " --location-trusted -H \"Authorization: Bearer $(cat out/access/token)\"";
+    Eventually.asserted(
+        START_LIMIT, () -> assertThat(terminal.type(read + token)).isEqualTo("secret"));
+    assertThat(terminal.type(read)).contains("there is no token");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Image;
 import io.quorate.command.process.Launcher;
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -14,7 +15,6 @@ import io.quorate.it.support.util.PortBlock;
 import io.quorate.it.support.util.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,39 +131,19 @@ final class ComposeProject implements AutoCloseable {
 
   /** Runs {@code docker compose ARGUMENTS}, which must exit with status 0. Returns its output. */
   String compose(String... arguments) {
-    return compose(Redirect.PIPE, arguments);
-  }
-
-  /** As {@link #compose(String...)}, with this standard input. */
-  String compose(Redirect input, String... arguments) {
-    Result result = run(input, arguments);
+    Result result = run(arguments);
     assertThat(result.status())
         .as("%s %s%n%s", String.join(" ", compose), List.of(arguments), result.printed())
         .isZero();
     return result.printed();
   }
 
-  private Result run(Redirect input, String... arguments) {
+  private Result run(String... arguments) {
     List<String> command = new ArrayList<>(compose);
-    if (Access.isSecured()) {
-      command.addAll(List.of("-f", "docker-compose.yml", "-f", "docker-compose.closed.yml"));
-    }
-    command.addAll(List.of("--project-name", ContainerEngine.COMPOSE_PROJECT));
     command.addAll(List.of(arguments));
     Path printed = directory.resolveSibling("compose.log");
     ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectInput(input)
-            .redirectErrorStream(true)
-            .redirectOutput(printed.toFile());
-    Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> name.startsWith("COMPOSE_"));
-    NOT_INHERITED.forEach(environment::remove);
-    environment.put("DOCKER_HOST", ContainerEngine.host());
-    environment.put("QUORATE_TAG", ContainerEngine.COMPOSE_TAG);
-    environment.put("QUORATE_PORTS", ports);
-    environment.putAll(variables);
+        inClone(command).redirectErrorStream(true).redirectOutput(printed.toFile());
     Process child = null;
     try {
       child = Command.start(builder);
@@ -181,6 +161,28 @@ final class ComposeProject implements AutoCloseable {
         Launcher.killTree(child);
       }
     }
+  }
+
+  /** A shell in the copy of the sources, in which the manual's commands control this project. */
+  Terminal terminal() {
+    Terminal terminal = new Terminal(inClone(List.of("bash")));
+    return terminal.replacing("127.0.0.1:808", "127.0.0.1:" + ports);
+  }
+
+  private ProcessBuilder inClone(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    Map<String, String> environment = builder.environment();
+    environment.keySet().removeIf(name -> name.startsWith("COMPOSE_"));
+    NOT_INHERITED.forEach(environment::remove);
+    if (Access.isSecured()) {
+      environment.put("COMPOSE_FILE", "docker-compose.yml:docker-compose.closed.yml");
+    }
+    environment.put("COMPOSE_PROJECT_NAME", ContainerEngine.COMPOSE_PROJECT);
+    environment.put("DOCKER_HOST", ContainerEngine.host());
+    environment.put("QUORATE_TAG", ContainerEngine.COMPOSE_TAG);
+    environment.put("QUORATE_PORTS", ports);
+    environment.putAll(variables);
+    return builder;
   }
 
   Path directory() {
@@ -229,7 +231,7 @@ final class ComposeProject implements AutoCloseable {
                 containers.put(
                     container.getLabels().get(SERVICE_LABEL),
                     ContainerEngine.client().inspectContainerCmd(container.getId()).exec()));
-    containers.remove(CREDENTIALS); // a one-shot container that has exited
+    containers.keySet().removeIf(service -> service.endsWith(CREDENTIALS)); // they have exited
     return containers;
   }
 

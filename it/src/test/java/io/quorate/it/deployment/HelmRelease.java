@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.it.support.util.Command;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A release of the chart with the values for one machine, driven by the commands of the manual.
@@ -20,22 +20,23 @@ record HelmRelease(Kubernetes kubernetes, String name) {
 
   static final String CHART = "../kubernetes/helm/quorate";
 
+  /** The flags of an install in the test's cluster. */
+  static final List<String> ON_ONE_MACHINE =
+      List.of(
+          Kubernetes.TIMEOUT,
+          "--values=" + CHART + "/values-one-machine.yaml",
+          Kubernetes.IMAGE.replaceFirst(
+              "(.*):(.*)", "--set-string=image.repository=$1,image.tag=$2"));
+
   static void assumeHelm() {
     assumeTrue(Command.succeeds(new ProcessBuilder("helm", "version")), "helm is not installed");
   }
 
   void install(String values, String... flags) {
-    String image = Kubernetes.IMAGE.replaceFirst("(.*):(.*)", "image.repository=$1,image.tag=$2");
-    Stream<String> arguments =
-        Stream.of(
-            "install",
-            name,
-            CHART,
-            Kubernetes.TIMEOUT,
-            "--values=" + CHART + "/values-one-machine.yaml",
-            "--set-string=" + image,
-            "--set=" + values);
-    helm(Stream.concat(arguments, Stream.of(flags)).toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of("install", name, CHART, "--set=" + values));
+    arguments.addAll(ON_ONE_MACHINE);
+    arguments.addAll(List.of(flags));
+    helm(arguments.toArray(String[]::new));
   }
 
   void upgrade(String values) {

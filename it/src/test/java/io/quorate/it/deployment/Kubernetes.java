@@ -2,6 +2,8 @@ package io.quorate.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.it.cli.Installation;
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
@@ -57,6 +59,23 @@ final class Kubernetes implements AutoCloseable {
 
   String namespace() {
     return namespace;
+  }
+
+  /**
+   * A shell whose default namespace is this one, with {@code quorate} and a copy of the folder
+   * {@code kubernetes}.
+   *
+   * @param directory its working directory, which is empty
+   */
+  Terminal terminal(Path directory) throws IOException {
+    Installation quorate = new Installation(directory);
+    quorate.set("MANIFESTS", MANIFESTS.toAbsolutePath().toString());
+    Terminal terminal = new Terminal(quorate.script("exec bash"));
+    terminal.type("unset \"${!QUORATE_@}\"; cp -R \"$MANIFESTS\" .");
+    terminal.type("kubectl config view --flatten >kubeconfig && export KUBECONFIG=$PWD/kubeconfig");
+    terminal.type(
+        "chmod 600 kubeconfig && kubectl config set-context --current --namespace=" + namespace);
+    return terminal;
   }
 
   /** The reason why no cluster is available, in one line; empty if one is. */
@@ -167,16 +186,6 @@ final class Kubernetes implements AutoCloseable {
   /** Waits until the disruption budget allows this many evictions. */
   void awaitBudget(int pods) {
     await("poddisruptionbudget/quorate", ".status.disruptionsAllowed", Integer.toString(pods));
-  }
-
-  /** Keeps the pods below this number from being updated. */
-  void partition(int first) {
-    run(
-        "patch",
-        "statefulset",
-        "quorate",
-        "--patch",
-        "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + first + "}}}}");
   }
 
   /** Waits until this many pods have the newest version, ready or not. */

@@ -3,6 +3,9 @@ package io.quorate.it.deployment;
 import static io.quorate.it.deployment.Kubernetes.IMAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.it.manual.Runs;
+import io.quorate.it.manual.ShellBlock;
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.util.Eventually;
@@ -13,6 +16,7 @@ import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.TimedSteps;
 import io.quorate.it.support.workload.WriteLoad;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +38,7 @@ final class KubernetesIT {
   /** The image to which the nodes are updated. */
   private static final String NEXT_IMAGE = System.getProperty("quorate.image.next", IMAGE);
 
+  private static final String UPGRADE = "docs/operate/upgrade.md";
   private static final int INITIAL_NODES = 3;
   private static final int MAX_NODES = 5;
   private static final int CLIENTS = 2;
@@ -42,21 +47,23 @@ final class KubernetesIT {
 
   @Test
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
-  void clusterLosesNoConfirmedWriteWhateverHappensToItsPods(@TempDir Path files) {
+  @Runs(page = UPGRADE, blocks = "rollout undo")
+  void clusterLosesNoConfirmedWriteWhateverHappensToItsPods(@TempDir Path files, @TempDir Path home)
+      throws IOException {
     try (Kubernetes kubernetes = new Kubernetes()) {
       kubernetes.apply(files);
       Timed.run("applied until ready", kubernetes::awaitReady);
       List<Pod> first =
           IntStream.range(0, INITIAL_NODES).mapToObj(n -> Pod.of(kubernetes, n)).toList();
-      try {
-        changeUnderLoad(kubernetes, first);
+      try (Terminal terminal = kubernetes.terminal(home)) {
+        changeUnderLoad(kubernetes, terminal, first);
       } finally {
         first.forEach(Pod::close);
       }
     }
   }
 
-  private void changeUnderLoad(Kubernetes kubernetes, List<Pod> first) {
+  private void changeUnderLoad(Kubernetes kubernetes, Terminal terminal, List<Pod> first) {
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, CLIENTS, 1, 1, 2).withDeletes(10);
     ClusterClient client = ClusterClient.of(first.stream().map(Pod::client).toList());
     awaitService(kubernetes, awaitSettled(first));
@@ -70,7 +77,7 @@ final class KubernetesIT {
       steps.run("the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
       steps.run("the leader's machine drained", () -> drain(kubernetes, awaitSettled(first)));
       steps.run("image rolled", () -> update(kubernetes));
-      steps.run("stuck update undone", () -> undoStuckUpdate(kubernetes, first));
+      steps.run("stuck update undone", () -> undoStuckUpdate(kubernetes, terminal, first));
       // The first node would bootstrap a new cluster unless its peers reported the existing one.
       steps.run("the first node's volume lost", () -> loseVolume(kubernetes, first.get(0)));
       steps.run("the leader's volume lost", () -> loseVolume(kubernetes, awaitSettled(first)));
@@ -174,7 +181,7 @@ final class KubernetesIT {
   }
 
   /** The new version works in the last pod only. Then follows the steps of the manual. */
-  private static void undoStuckUpdate(Kubernetes kubernetes, List<Pod> pods) {
+  private static void undoStuckUpdate(Kubernetes kubernetes, Terminal terminal, List<Pod> pods) {
     String failing =
         """
         {"spec":{"template":{"spec":{"initContainers":[{"name":"fail","image":"IMAGE",
@@ -183,13 +190,15 @@ final class KubernetesIT {
     kubernetes.run(
         "patch", "statefulset", "quorate", "--patch", failing.replace("IMAGE", NEXT_IMAGE));
     kubernetes.awaitUpdated(2);
-    String healthy = kubernetes.idOf(pods.get(2));
-
-    kubernetes.partition(INITIAL_NODES);
-    kubernetes.run("rollout", "undo", "statefulset/quorate");
-    delete(kubernetes, pods.get(1));
-    assertThat(kubernetes.idOf(pods.get(2))).isEqualTo(healthy);
-    kubernetes.partition(0);
+    // The block's last command lets the update go on, which then replaces the healthy pod.
+    terminal.type("healthy=" + kubernetes.idOf(pods.get(2)));
+    terminal.type(
+        """
+        kubectl() {
+          [[ $* != *'"partition":0'* ]] || command kubectl get pod quorate-2 -o yaml | grep -q $healthy &&
+            command kubectl "$@"
+        }""");
+    terminal.run(ShellBlock.of(UPGRADE, "rollout undo"));
     kubernetes.awaitUpdated(INITIAL_NODES);
     kubernetes.awaitReady();
   }

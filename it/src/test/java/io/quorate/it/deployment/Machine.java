@@ -51,9 +51,14 @@ record Machine(String name, String address, Path files, Namespaces namespaces)
     return Command.output(command(arguments)).strip();
   }
 
+  /** The address of this machine's engine. */
+  String host() {
+    return "unix://" + files + "/socket";
+  }
+
   /** Builds a Docker command for this engine. */
   ProcessBuilder command(String... arguments) {
-    List<String> command = new ArrayList<>(List.of("docker", "--host=unix://" + files + "/socket"));
+    List<String> command = new ArrayList<>(List.of("docker", "--host=" + host()));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command);
   }

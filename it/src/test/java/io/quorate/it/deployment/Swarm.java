@@ -3,11 +3,11 @@ package io.quorate.it.deployment;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,6 @@ final class Swarm implements AutoCloseable {
   /** How long to wait for the engines. */
   static final Duration WAIT_LIMIT = Duration.ofMinutes(6);
 
-  private static final Path STACK = Path.of("..", "docker-stack.yml");
   private static final Path LOGS = Path.of("target", "nodes", "swarm");
 
   private final Path files;
@@ -97,43 +96,25 @@ final class Swarm implements AutoCloseable {
     Command.output(new ProcessBuilder(("ip " + arguments).split(" ", -1)));
   }
 
-  /** Lets Swarm schedule a node on this machine. */
-  void label(Machine machine) {
-    machine.docker("node", "update", "--label-add", "quorate=yes", machine.name());
-  }
-
   /**
-   * Deploys the shipped stack, or updates it. A second file stands in for DNS.
-   *
-   * @param first the initial members of the cluster
+   * A shell in the checkout, whose {@code docker} controls the swarm. A second file of the stack
+   * stands in for DNS.
    */
-  void deploy(String image, List<Machine> first) {
+  Terminal terminal() throws IOException {
     String hosts =
         machines.stream()
             .map(one -> "'" + one.name() + ":" + one.address() + "'")
             .collect(joining(","));
-    Path names = files.resolve("names.yml");
-    try {
-      Files.writeString(
-          names, "{version: '3.8', services: {node: {extra_hosts: [" + hosts + "]}}}");
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
-    ProcessBuilder deploy =
-        machines
-            .get(0)
-            .command(
-                "stack",
-                "deploy",
-                "--resolve-image=never",
-                "--compose-file=" + STACK,
-                "--compose-file=" + names,
-                "quorate");
-    deploy.environment().put("QUORATE_IMAGE", image);
-    deploy
-        .environment()
-        .put("CLUSTER_URLS", first.stream().map(Machine::url).collect(joining(",")));
-    Command.output(deploy);
+    Path names =
+        Files.writeString(
+            files.resolve("names.yml"),
+            "{version: '3.8', services: {node: {extra_hosts: [" + hosts + "]}}}");
+    ProcessBuilder bash = new ProcessBuilder("bash").directory(Path.of("..").toFile());
+    bash.environment().put("DOCKER_HOST", machines.get(0).host());
+    bash.environment().put("NAMES", names.toString());
+    return new Terminal(bash)
+        .replacing(
+            "docker-stack.yml", "docker-stack.yml --compose-file \"$NAMES\" --resolve-image=never");
   }
 
   /** Makes the switch silently drop all traffic from and to this machine. */

@@ -2,6 +2,9 @@ package io.quorate.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.it.manual.Runs;
+import io.quorate.it.manual.ShellBlock;
+import io.quorate.it.manual.Terminal;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Leadership;
@@ -9,6 +12,7 @@ import io.quorate.it.support.container.NodeImage;
 import io.quorate.it.support.container.OnContainers;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Timed;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.History;
@@ -42,12 +46,16 @@ final class SwarmIT {
   /** After this long, a client tries another machine. */
   private static final Duration CLIENT_LIMIT = Duration.ofSeconds(1);
 
+  private static final String PAGE = "docs/operate/deploy.md";
   private static final String NEXT_IMAGE = "quorate:next";
 
   private final History history = new History();
 
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
+  @Runs(
+      page = PAGE,
+      blocks = {"stack deploy", "quorate=yes d"})
   void anyMachineCanFailAndIsReplacedByTheSpare(@TempDir Path files) throws IOException {
     Optional<String> unavailable = Swarm.unavailableReason();
     if (unavailable.isPresent()) {
@@ -55,15 +63,16 @@ final class SwarmIT {
       throw new TestAbortedException(unavailable.get());
     }
     try (Swarm swarm = new Swarm(files)) {
-      List<Machine> all =
-          swarm.start(List.of("alfa", "bravo", "charlie", "delta"), NodeImage.name());
+      List<Machine> all = swarm.start(List.of("a", "b", "c", "d"), NodeImage.name());
       List<Machine> first = all.subList(0, 3);
-      first.forEach(swarm::label);
-      swarm.deploy(NodeImage.name(), first);
-      Timed.run("deployed until healthy", () -> awaitNodes(first, NodeImage.name()));
-      swarm.label(all.get(3));
-      assertOneAddressAcceptsWrites(all.get(3));
-      changeUnderLoad(swarm, all, first);
+      try (Terminal terminal = swarm.terminal()) {
+        terminal.replacing("registry.example/quorate:" + Jars.VERSION, NodeImage.name());
+        terminal.run(ShellBlock.of(PAGE, "stack deploy"));
+        Timed.run("deployed until healthy", () -> awaitNodes(first, NodeImage.name()));
+        terminal.run(ShellBlock.of(PAGE, "quorate=yes d"));
+        assertOneAddressAcceptsWrites(all.get(3));
+        changeUnderLoad(swarm, terminal, all, first);
+      }
 
       List<Machine> nodes = awaitNodes(all, NEXT_IMAGE);
       NodeClient leader = Leadership.awaitSettled(nodes, Swarm.WAIT_LIMIT).client();
@@ -76,7 +85,8 @@ final class SwarmIT {
     }
   }
 
-  private void changeUnderLoad(Swarm swarm, List<Machine> all, List<Machine> first) {
+  private void changeUnderLoad(
+      Swarm swarm, Terminal terminal, List<Machine> all, List<Machine> first) {
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 1_000, 2, 1).withDeletes(10);
     ClusterClient client = ClusterClient.of(all.stream().map(Machine::client).toList());
     try (WriteLoad load =
@@ -103,14 +113,13 @@ final class SwarmIT {
             });
         steps.run(lost.name() + " back as the spare", () -> swarm.reconnect(lost));
       }
-      steps.run(
-          "missing image rolled, and taken back", () -> updateToMissingImage(swarm, all, first));
+      steps.run("missing image rolled, and taken back", () -> updateToMissingImage(terminal, all));
       Map<Machine, String> containers = new LinkedHashMap<>();
       for (Machine node : running(all, NodeImage.name())) {
         containers.put(node, node.docker("ps", "--quiet", "--filter=health=healthy"));
       }
 
-      steps.run("image rolled", () -> update(swarm, all, first));
+      steps.run("image rolled", () -> update(terminal, all));
       assertThat(containers).hasSize(3).allSatisfy(SwarmIT::assertStoppedAsFollower);
       load.stop();
       readers.stop();
@@ -152,14 +161,18 @@ final class SwarmIT {
         () -> assertThat(running(nodes, NEXT_IMAGE)).isEqualTo(nodes.subList(0, 2)));
   }
 
-  private static void update(Swarm swarm, List<Machine> all, List<Machine> first) {
+  private static void deploy(Terminal terminal, String image) {
+    terminal.type("QUORATE_IMAGE=" + image + " docker stack deploy -c docker-stack.yml quorate");
+  }
+
+  private static void update(Terminal terminal, List<Machine> all) {
     all.forEach(machine -> machine.docker("tag", NodeImage.name(), NEXT_IMAGE));
-    swarm.deploy(NEXT_IMAGE, first);
+    deploy(terminal, NEXT_IMAGE);
     awaitNodes(all, NEXT_IMAGE);
   }
 
-  private static void updateToMissingImage(Swarm swarm, List<Machine> all, List<Machine> first) {
-    swarm.deploy("quorate:missing", first);
+  private static void updateToMissingImage(Terminal terminal, List<Machine> all) {
+    deploy(terminal, "quorate:missing");
     Eventually.asserted(
         Swarm.WAIT_LIMIT,
         () ->
@@ -183,7 +196,7 @@ final class SwarmIT {
     // The update pauses as soon as the pull fails, while the replaced node is still stopping.
     Eventually.asserted(
         Swarm.WAIT_LIMIT, () -> assertThat(running(all, NodeImage.name())).hasSize(2));
-    swarm.deploy(NodeImage.name(), first);
+    deploy(terminal, NodeImage.name());
     awaitNodes(all, NodeImage.name());
   }
 
