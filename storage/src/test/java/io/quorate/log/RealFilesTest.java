@@ -303,6 +303,17 @@ final class RealFilesTest {
   }
 
   @Test
+  void directoryWithOnlyRollbackFilesCountsAsEmptyAndKeepsThem() throws Exception {
+    Path saved = Files.writeString(temporary.resolve("rollback-1.41-1.43.jsonl"), "lost writes");
+
+    try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
+      assertThat(data.incarnation()).isEqualTo(6);
+    }
+
+    assertThat(saved).hasContent("lost writes");
+  }
+
+  @Test
   void snapshotFileIsRestoredAsANewIncarnation() throws Exception {
     StateModel state = new StateModel();
     for (int version = 1; version <= 3000; version++) {

@@ -11,6 +11,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Plural;
 import io.quorate.core.state.Rollback;
 import io.quorate.core.store.Store;
+import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import java.io.ByteArrayInputStream;
@@ -21,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +44,6 @@ final class RollbackFiles {
   private static final String COMPLETE = ".jsonl";
   private static final String PARTIAL = "-partial.jsonl";
   private static final String UNFINISHED = "rollback" + Storage.UNFINISHED;
-  private static final Pattern NAME =
-      Pattern.compile("rollback-[0-9.]+-[0-9.]+(-partial)?\\.jsonl");
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
           .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
@@ -64,7 +62,10 @@ final class RollbackFiles {
   }
 
   List<String> list() throws IOException {
-    return storage.list().stream().filter(NAME.asMatchPredicate()).sorted().toList();
+    return storage.list().stream()
+        .filter(DataDirectory.ROLLBACK_FILE.asMatchPredicate())
+        .sorted()
+        .toList();
   }
 
   static boolean isPartial(String name) {

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The marker that a restore creates first, and deletes after it has written the identity. */
   public static final String UNFINISHED_RESTORE = "restore" + Storage.UNFINISHED;
+
+  /**
+   * The files of rolled-back writes. They may be the only copy of those writes, so they stay when a
+   * node is rebuilt, and a directory that has nothing else counts as empty.
+   */
+  public static final Pattern ROLLBACK_FILE =
+      Pattern.compile("rollback-[0-9.]+-[0-9.]+(-partial)?\\.jsonl");
 
   private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
   private static final int FORMAT = 3;
@@ -347,7 +355,8 @@ public final class DataDirectory implements AutoCloseable {
               + " start without the backup's data");
     }
     if (!files.contains(IDENTITY)) {
-      String existing = firstFinished(files);
+      String existing =
+          firstFinished(files.stream().filter(ROLLBACK_FILE.asMatchPredicate().negate()).toList());
       if (existing == null || Quarantine.hasEmptied(files)) {
         return null;
       }
