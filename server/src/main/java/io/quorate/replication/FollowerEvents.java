@@ -9,7 +9,9 @@ import io.quorate.events.Event;
 import io.quorate.events.EventKind;
 import io.quorate.events.EventLog;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +31,9 @@ final class FollowerEvents {
 
   /** Has only the followers that are catching up. */
   private final Map<Integer, Long> behindSinceNanos = new HashMap<>();
+
+  /** The followers that load their data. */
+  private final Set<Integer> starting = new HashSet<>();
 
   /** The latest regression that was reported of each follower. */
   private final Map<Integer, Regression> regressions = new HashMap<>();
@@ -62,6 +67,14 @@ final class FollowerEvents {
       report(follower, name, EventKind.FOLLOWER_UP, "is connected and has caught up");
     } else if (failure != null) {
       report(follower, name, EventKind.FOLLOWER_DOWN, failure);
+    }
+  }
+
+  /** Makes {@link #observe} report an absent follower again once it begins or ceases to load. */
+  void observeStarting(int follower, boolean isStarting) {
+    boolean changed = isStarting ? starting.add(follower) : starting.remove(follower);
+    if (changed) {
+      reported.remove(follower, EventKind.FOLLOWER_DOWN);
     }
   }
 

@@ -155,6 +155,7 @@ final class LeaderReports {
       if (driver.isDurable()) { // in memory, every restart empties a follower
         followerEvents.observeRegression(follower, name, leader.followers().regression(follower));
       }
+      followerEvents.observeStarting(follower, link.isStarting());
       followerEvents.observe(
           follower, name, view, view.connected() ? null : failure(view, link, nowNanos), nowNanos);
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.client.http.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,7 +15,9 @@ import org.junit.jupiter.api.Test;
 /** What a leader reports about a follower that loads its data. */
 final class StartingFollowerTest {
 
-  private volatile String refusal = "{\"code\":\"starting\"}";
+  private static final String OF_A_PROXY = "<html>503</html>";
+
+  private volatile String refusal = OF_A_PROXY;
 
   @Test
   void followerIsStartingOnlyWhileItSaysSo() throws Exception {
@@ -24,24 +27,35 @@ final class StartingFollowerTest {
     follower.start();
     try (LocalNodes nodes = new LocalNodes()) {
       String url = "http://127.0.0.1:" + follower.getAddress().getPort();
-      String status = nodes.start("ROLE", "leader", "FOLLOWER_URLS", url).url() + "/v1/status";
-      await()
-          .untilAsserted(
-              () ->
-                  assertThat(nodes.get(status).body())
-                      .contains("\"starting\":true", "\"down_ms\":null", "is starting, and loads")
-                      .doesNotContain("unreachable", "remove it"));
+      String leader = nodes.start("ROLE", "leader", "FOLLOWER_URLS", url).url();
+      awaitReport(nodes, leader, "is unreachable");
 
-      refusal = "<html>the 503 of a proxy</html>";
-      await()
-          .untilAsserted(
-              () ->
-                  assertThat(nodes.get(status).body())
-                      .contains("is unreachable")
-                      .doesNotContain("\"starting\":true", "\"down_ms\":null"));
+      refusal = "{\"code\":\"starting\"}";
+      assertThat(awaitReport(nodes, leader, "is starting, and loads its data"))
+          .contains("\"starting\":true", "\"down_ms\":null")
+          .doesNotContain("unreachable", "remove it");
+
+      refusal = OF_A_PROXY;
+      assertThat(awaitReport(nodes, leader, "is unreachable"))
+          .doesNotContain("\"starting\":true", "\"down_ms\":null");
     } finally {
       follower.stop(0);
     }
+  }
+
+  /** Waits until an ongoing incident says this, and returns the status, which must agree. */
+  private static String awaitReport(LocalNodes nodes, String leader, String text) throws Exception {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        JsonObject.parse(nodes.get(leader + "/v1/events").body().getBytes(UTF_8))
+                            .getObjects("incidents"))
+                    .filteredOn(incident -> incident.getBoolean("ongoing", false))
+                    .anyMatch(incident -> incident.getString("text", "").contains(text)));
+    String status = nodes.get(leader + "/v1/status").body();
+    assertThat(status).contains(text);
+    return status;
   }
 
   private void refuse(HttpExchange exchange) throws IOException {
