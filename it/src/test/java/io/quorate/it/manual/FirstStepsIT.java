@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,13 +38,15 @@ final class FirstStepsIT {
   @Runs(page = README, blocks = BUILD)
   void installedClusterOutlivesItsLeader() throws IOException {
     Terminal terminal = workstation.withCluster(terminalInClone(), 6);
-    assertThat(terminal.run(ShellBlock.of(INSTALL, BUILD)).strip()).endsWith(Jars.VERSION);
+    assertThat(terminal.run(ShellBlock.of(INSTALL, BUILD)))
+        .contains("quorate " + Jars.VERSION + " (");
 
-    String printed = terminal.run(ShellBlock.of(README, BUILD));
-    assertThat(printed).containsPattern("(?m)^hello");
+    StringBuilder screen = new StringBuilder(terminal.run(ShellBlock.of(README, BUILD)));
+    assertThat(screen).containsPattern("(?m)^hello");
 
-    printed += terminal.type("quorate status");
-    String leader = printed.split("(?m)^processes\\D+", 2)[1].split("\\D", 2)[0];
+    // The cluster prints its summary from the background.
+    Eventually.asserted(() -> assertThat(screen.append(terminal.type("true"))).contains("Ctrl-C"));
+    String leader = screen.toString().split("processes +", 2)[1].split(" ", 2)[0];
     terminal.type("kill -9 " + leader);
     terminal.type("quorate put greeting again --timeout 1m");
     assertThat(terminal.type("quorate get greeting")).contains("again");
