@@ -41,6 +41,9 @@ final class FirstStepsIT {
     assertThat(terminal.run(ShellBlock.of(INSTALL, BUILD)))
         .contains("quorate " + Jars.VERSION + " (");
 
+    // As in the workstation, no training of a class cache may outlive the test.
+    terminal.type("touch ~/quorate-" + Jars.VERSION + "/lib/quorate.jar.cache");
+    terminal.type("export XDG_CACHE_HOME=/dev/null");
     StringBuilder screen = new StringBuilder(terminal.run(ShellBlock.of(README, BUILD)));
     assertThat(screen).containsPattern("(?m)^hello");
 
