@@ -8,9 +8,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import io.quorate.it.cli.Installation;
+import io.quorate.it.manual.ImportRunbook;
 import io.quorate.it.manual.Runs;
 import io.quorate.it.manual.ShellBlock;
 import io.quorate.it.manual.Terminal;
+import io.quorate.it.manual.UndoRunbook;
+import io.quorate.it.manual.Workstation;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -387,6 +390,17 @@ final class ComposeIT {
 
   private String incarnation(int number) {
     return node(number).status().path("incarnation").asText();
+  }
+
+  @Test
+  @Order(11)
+  @Tag("soak")
+  void pagesOnUndoAndImportWorkOnSixNodes(@TempDir Path home) throws IOException {
+    assumeFalse(Access.isSecured(), "the pages' commands have no credentials");
+    try (Workstation workstation = new Workstation(home)) {
+      new UndoRunbook(workstation, leader()).follow();
+      new ImportRunbook(workstation, leader()).importFromOtherFormats();
+    }
   }
 
   /** Runs late, because the earlier tests expect only the nodes' containers. */
