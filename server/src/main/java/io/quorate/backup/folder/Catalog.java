@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param runs oldest first. A missing or damaged file divides a run in two
  * @param problems one line for each such file that has not expired
- * @param replacedBases one line for each damaged base whose place other bases have taken
+ * @param replacedBases one line for each missing or damaged base whose place other bases have taken
  * @param lastNumber of the newest file of writes, intact or not; 0 if there is none
  * @param lastDamage why the last run cannot be continued; null if it can
  */
@@ -71,6 +71,8 @@ public record Catalog(
     private final List<RecordedRun> runs = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
+    private final List<Problem> missingBases = new ArrayList<>();
+
     /** The bases that exist, but are damaged. */
     private final List<Problem> damagedBases = new ArrayList<>();
 
@@ -112,7 +114,10 @@ public record Catalog(
           .map(Problem::line)
           .forEach(lines::add);
       List<String> replaced = new ArrayList<>();
-      for (Problem base : damagedBases) {
+      // An operator may have removed a damaged base, so a missing one counts as damaged.
+      List<Problem> unusableBases = new ArrayList<>(damagedBases);
+      missingBases.stream().filter(base -> base.number() >= keptFrom).forEach(unusableBases::add);
+      for (Problem base : unusableBases) {
         if (base.number() < keptFrom || isBetweenUsableBases(base.number())) {
           replaced.add(base.line());
         } else {
@@ -236,7 +241,9 @@ public record Catalog(
         return true;
       } catch (DamagedFileException unusable) {
         var problem = new Problem(FileNames.number(base.path()), unusable.line());
-        if (unusable.isMissing() || unusable.isUnreadable()) {
+        if (unusable.isMissing()) {
+          missingBases.add(problem);
+        } else if (unusable.isUnreadable()) {
           problems.add(problem);
         } else {
           damagedBases.add(problem);

@@ -153,6 +153,20 @@ final class FolderDamageTest {
   }
 
   @Test
+  void probeFindsARemovedBaseUntilALaterOneBridgesIt() throws Exception {
+    Path base = Catalog.read(path).bases().get(1).path();
+    Files.delete(base);
+    assertThat(RunningBackup.probe(path)).containsExactly(base + " is missing");
+
+    folder.resume();
+    folder.base(3_000);
+    folder.close();
+
+    assertThat(RunningBackup.probe(path)).isEmpty();
+    assertReported(base);
+  }
+
+  @Test
   void probeFailsWhileTheWritesAfterAGapHaveNoBase() throws Exception {
     folder.resume();
     folder.beginRun(3_000);
