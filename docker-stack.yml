@@ -23,6 +23,7 @@ services:
       SPARE_FOR: http://quorate:8080
       # Any node accepts any request, so one address is enough.
       FOLLOWER_WRITES: forward
+      LOG_LEVEL: "${LOG_LEVEL:-}"
       DATA_DIR: /var/lib/quorate
       # A deployment that lacks your security settings must not serve the data of a secured cluster.
       UNSECURED_START: "${UNSECURED_START:-refuse}"
