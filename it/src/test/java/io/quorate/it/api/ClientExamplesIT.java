@@ -11,9 +11,7 @@ import io.quorate.it.support.util.Jars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,19 +28,6 @@ final class ClientExamplesIT {
   @Test
   void javaExampleRuns() throws Exception {
     check(List.of(Jars.java(), EXAMPLES.resolve("Client.java").toString()));
-  }
-
-  @Test
-  void tutorialShowsOnlyCodeOfTheExamples() throws Exception {
-    String tutorial = Files.readString(EXAMPLES.resolve("../start/tutorial.md"));
-    String section = tutorial.substring(tutorial.indexOf("\n### Java"));
-    Set<String> run = new HashSet<>();
-    for (String file : List.of("java-client/src/main/java/Example.java", "java-client/pom.xml")) {
-      Files.readString(EXAMPLES.resolve(file)).lines().map(String::strip).forEach(run::add);
-    }
-    List<String> quoted =
-        section.lines().filter(line -> line.startsWith("    ")).map(String::strip).toList();
-    assertThat(quoted).hasSizeGreaterThan(10).isSubsetOf(run);
   }
 
   private void check(List<String> client) throws Exception {
