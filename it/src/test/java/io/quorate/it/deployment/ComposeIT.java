@@ -500,7 +500,10 @@ final class ComposeIT {
       String clients = "docker compose exec -T leader cat /access/clients";
       assertThat(terminal.type(clients)).contains("shop").doesNotContain("compose-backup");
 
-      terminal.run(ShellBlock.of(UPGRADE, "docker compose build"));
+      terminal.runFailingEachStep(
+          ShellBlock.of(UPGRADE, "docker compose build"),
+          List.of("docker"),
+          failed -> assertSecured(terminal, 1));
       assertSecured(terminal, 1);
       terminal.run(ShellBlock.of(BACKUPS, "docker/restore backup"));
       assertSecured(terminal, 0);
