@@ -116,6 +116,7 @@ final class RestoreScriptIT {
   }
 
   @Test
+  @Tag("soak")
   void nodeStartsWithOldDataRestoredDataOrNotAtAllWhereverItsScriptIsKilled() throws IOException {
     terminal.type(REPLACE_DATA + "stage <backup && mv volumes/leader/.restored staged");
     terminal.type("echo \"set -T; trap '((--commands)) || kill -9 \\$\\$' DEBUG\" >killer");
