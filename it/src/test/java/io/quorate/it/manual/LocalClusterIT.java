@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks of several pages that operate the nodes of {@code quorate cluster}. */
@@ -54,6 +55,7 @@ final class LocalClusterIT {
 
   @Test
   @Tag("soak")
+  @Timeout(600)
   void sixNodesAreOperatedAsPrinted() throws IOException {
     operate(6);
   }
