@@ -107,6 +107,7 @@ public final class DisasterRunbook {
 
   private void rebuildWithEachStepFailing() {
     cluster.createFile(RETURNING, "old");
+    cluster.createFile(RETURNING, ".hidden");
 
     cluster
         .openForRebuildOf(RETURNING)
@@ -125,6 +126,7 @@ public final class DisasterRunbook {
     cluster.awaitReady(cluster.nodes());
     Path rebuilt = cluster.dataOf(RETURNING);
     assertThat(rebuilt.resolve("old")).doesNotExist();
+    assertThat(rebuilt.resolve(".hidden")).exists();
     assertThat(rebuilt).isDirectoryContaining(ROLLBACK_FILES);
     assertThat(cluster.client(RETURNING).value(AFTERWARDS, "consistency=local")).isPresent();
   }
