@@ -12,12 +12,22 @@ import java.util.List;
 /** Encodes each journal call as a record, see {@link RecordFormat}. One thread at a time. */
 final class RecordWriter implements Journal {
 
-  /** Memory that {@link #clear} keeps. */
+  /** Memory that {@link #clear} always keeps. */
   private static final int RETAINED_BYTES = 1 << 20;
+
+  /**
+   * More memory is kept until it was not needed this many times in a row. Growing the buffer anew
+   * for each large group would slow a node down just when it is busiest.
+   */
+  private static final int USES_BEFORE_SHRINKING = 16;
 
   private static final int INITIAL_BYTES = 16 << 10;
 
   private final GrowableBuffer out;
+  private final int limitBytes;
+
+  /** How many more uses within {@link #RETAINED_BYTES} the buffer keeps its size for. */
+  private int usesUntilShrinking;
 
   /** Start offset of the record that is being written. */
   private int recordStart;
@@ -25,6 +35,7 @@ final class RecordWriter implements Journal {
   /** Creates a writer whose content is expected to stay below the limit. */
   RecordWriter(int limitBytes) {
     this.out = new GrowableBuffer(INITIAL_BYTES, limitBytes);
+    this.limitBytes = limitBytes;
   }
 
   int size() {
@@ -36,7 +47,9 @@ final class RecordWriter implements Journal {
   }
 
   void clear() {
-    out.clear(RETAINED_BYTES);
+    usesUntilShrinking =
+        size() > RETAINED_BYTES ? USES_BEFORE_SHRINKING : Math.max(0, usesUntilShrinking - 1);
+    out.clear(usesUntilShrinking == 0 ? RETAINED_BYTES : Math.max(RETAINED_BYTES, limitBytes));
   }
 
   @Override
