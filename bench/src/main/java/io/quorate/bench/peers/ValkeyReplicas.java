@@ -27,10 +27,10 @@ public final class ValkeyReplicas implements AutoCloseable {
   private static final int RESPONSE_TIMEOUT_MILLIS = 2_000;
 
   private final List<NodeProcess> servers = new ArrayList<>();
+  private final List<Follower> followers = new ArrayList<>();
   private final int port;
 
   private ValkeyReplicas(int port) {
-
     this.port = port;
   }
 
@@ -43,10 +43,13 @@ public final class ValkeyReplicas implements AutoCloseable {
     ValkeyReplicas started = new ValkeyReplicas(ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
-        List<String> command =
-            command(ScratchDirectory.in(data, "--out", "valkey-").path(), ports, at);
+        Path directory = ScratchDirectory.in(data, "--out", "valkey-").path();
+        List<String> command = command(directory, ports, at);
         NodeProcess server = bench.server(Tool.VALKEY.command() + "-" + at, command);
         started.servers.add(server);
+        if (at > 0) {
+          started.followers.add(new ValkeyFollower(server, ports.get(at), directory));
+        }
         bench.awaitAccepting(server, ports.get(at));
       }
       started.awaitLinked(bench, replicas);
@@ -120,6 +123,11 @@ public final class ValkeyReplicas implements AutoCloseable {
         .findFirst()
         .orElseThrow(() -> CommandException.failed(guard.name() + " has exited"))
         .pid();
+  }
+
+  /** The replicas. */
+  public List<Follower> followers() {
+    return List.copyOf(followers);
   }
 
   /** These servers as a load target. */

@@ -1,8 +1,11 @@
 package io.quorate.bench.rows;
 
+import io.quorate.bench.peers.Follower;
+import io.quorate.bench.peers.FollowerRecovery;
 import io.quorate.bench.peers.HttpWrites;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.LargeLoad;
+import io.quorate.bench.peers.QuorateFollower;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.peers.ReplicatedStore;
 import io.quorate.bench.peers.ValkeyReplicas;
@@ -12,21 +15,23 @@ import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
+import io.quorate.bench.tools.BackgroundWork;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.ScratchDirectory;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
  * Three nodes with disks under a {@link LargeLoad}, and then three servers of Valkey. Each round
- * has new servers. An election or a failed request fails the rows.
+ * has new servers. After the load, one follower is refilled and the other is restarted, if those
+ * rows are wanted. An election or a failed request fails the rows.
  */
 public final class LargeStoreRows implements Experiment {
   private static final int FOLLOWERS = 2;
@@ -35,15 +40,23 @@ public final class LargeStoreRows implements Experiment {
   private static final String PEER = "Valkey";
 
   /** The rounds of one system. */
-  private record Rounds(Series waitSeconds, Series megabytes, Series keysPerSecond) {
-    Rounds() {
-      this(new Series(), new Series(), new Series());
+  private static final class Rounds {
+    private final Map<Row, Series> byRow = new EnumMap<>(Row.class);
+
+    Series of(Row row) {
+      return byRow.computeIfAbsent(row, unused -> new Series());
     }
   }
 
   @Override
   public Set<Row> rows() {
-    return Set.of(Row.LARGE_WAIT, Row.LARGE_MEMORY, Row.LARGE_RATE);
+    return Set.of(
+        Row.LARGE_WAIT,
+        Row.LARGE_MEMORY,
+        Row.LARGE_RATE,
+        Row.LARGE_FILL,
+        Row.LARGE_RESTART,
+        Row.LARGE_REFILL);
   }
 
   @Override
@@ -60,17 +73,11 @@ public final class LargeStoreRows implements Experiment {
     Rounds other = new Rounds();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
       bench.printRound("a large store", round);
-      quorate(bench, ours);
-      valkey(bench, other);
+      quorate(bench, wanted, ours);
+      valkey(bench, wanted, other);
     }
-    Map<Row, Operands> compared =
-        Map.of(
-            Row.LARGE_WAIT, Operands.costs(PEER, "s", ours.waitSeconds(), other.waitSeconds()),
-            Row.LARGE_MEMORY, Operands.costs(PEER, "MB", ours.megabytes(), other.megabytes()),
-            Row.LARGE_RATE,
-                Operands.rates(PEER, "keys/s", ours.keysPerSecond(), other.keysPerSecond()));
     for (Row row : wanted) {
-      Operands operands = Objects.requireNonNull(compared.get(row));
+      Operands operands = operands(row, ours.of(row), other.of(row));
       String measured =
           String.format(
               Locale.ROOT,
@@ -81,7 +88,15 @@ public final class LargeStoreRows implements Experiment {
     }
   }
 
-  private static void quorate(Bench bench, Rounds rounds) throws CommandException {
+  private static Operands operands(Row row, Series ours, Series other) {
+    return switch (row) {
+      case LARGE_RATE -> Operands.rates(PEER, "keys/s", ours, other);
+      case LARGE_MEMORY -> Operands.costs(PEER, "MB", ours, other);
+      default -> Operands.costs(PEER, "s", ours, other);
+    };
+  }
+
+  private static void quorate(Bench bench, Set<Row> wanted, Rounds rounds) throws CommandException {
     try (ScratchDirectory data = bench.dataDirectory();
         LocalCluster cluster =
             bench.withHeap(HEAP).clusterOnDisk(FOLLOWERS, data.path(), "always")) {
@@ -95,13 +110,18 @@ public final class LargeStoreRows implements Experiment {
           throw CommandException.failed("the load caused an election");
         }
       }
+      recover(bench, store, QuorateFollower.allOf(cluster, bench.client()), wanted, rounds);
+      if (bench.statusNumber(cluster.leader(), "epoch") != epoch) {
+        throw CommandException.failed("the recovery of a follower caused an election");
+      }
     }
   }
 
-  private static void valkey(Bench bench, Rounds rounds) throws CommandException {
+  private static void valkey(Bench bench, Set<Row> wanted, Rounds rounds) throws CommandException {
     try (ScratchDirectory data = bench.dataDirectory();
         ValkeyReplicas valkey = ValkeyReplicas.start(bench, FOLLOWERS, data.path())) {
       load(bench, valkey.store(), ValkeySets.DIALECT, rounds);
+      recover(bench, valkey.store(), valkey.followers(), wanted, rounds);
     }
   }
 
@@ -110,8 +130,31 @@ public final class LargeStoreRows implements Experiment {
       throws CommandException {
     LargeLoad.Outcome outcome = LargeLoad.run(bench, store, dialect, bench.plan().largeStoreKeys());
     long leader = store.processes().get(store.processes().size() - 1).pid();
-    rounds.megabytes().add(ProcFile.residentMegabytesOfLargest(leader));
-    rounds.waitSeconds().add(outcome.longestWriteSeconds());
-    rounds.keysPerSecond().add(outcome.keysPerSecond());
+    rounds.of(Row.LARGE_MEMORY).add(ProcFile.residentMegabytesOfLargest(leader));
+    rounds.of(Row.LARGE_WAIT).add(outcome.longestWriteSeconds());
+    rounds.of(Row.LARGE_RATE).add(outcome.keysPerSecond());
+    rounds.of(Row.LARGE_FILL).add(outcome.fillSeconds());
+  }
+
+  /**
+   * The restart comes last. A restarted replica of Valkey serves its own data first, and then
+   * copies the whole store again. A refill after the restart would have to wait for that copy.
+   */
+  private static void recover(
+      Bench bench, ReplicatedStore store, List<Follower> followers, Set<Row> wanted, Rounds rounds)
+      throws CommandException {
+    FollowerRecovery recovery =
+        new FollowerRecovery(bench, LargeLoad.expectedContents(bench.plan().largeStoreKeys()));
+    for (Follower follower : followers) {
+      recovery.awaitLastWrite(follower);
+    }
+    if (wanted.contains(Row.LARGE_REFILL)) {
+      BackgroundWork.awaitEnd(bench, store.processes());
+      rounds.of(Row.LARGE_REFILL).add(recovery.refill(followers.get(0)));
+    }
+    if (wanted.contains(Row.LARGE_RESTART)) {
+      BackgroundWork.awaitEnd(bench, store.processes());
+      rounds.of(Row.LARGE_RESTART).add(recovery.restart(followers.get(1)));
+    }
   }
 }

@@ -2,8 +2,10 @@ package io.quorate.bench.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,31 @@ final class LargeLoadTest {
         .hasSize(KEYS)
         .isNotEqualTo(first.stream().sorted().toList());
     assertThat(pass(2)).isEqualTo(first);
+  }
+
+  @Test
+  void everyDigitOfTheKeysTakesAllValues() {
+    List<String> keys = pass(0);
+
+    assertThat(keys).allMatch(key -> key.matches("user/[0-9a-f]{16}"));
+    for (int at = "user/".length(); at < keys.get(0).length(); at++) {
+      int digit = at;
+      assertThat(keys.stream().map(key -> key.charAt(digit)).distinct()).hasSize(16);
+    }
+  }
+
+  @Test
+  void expectedContentsAreThoseAfterAllWrites() {
+    Map<String, String> store = new HashMap<>(Map.of("key-0000", "", LargeLoad.LAST_KEY, ""));
+    for (long write = 0; write < LargeLoad.PASSES * KEYS; write++) {
+      store.put(LargeLoad.key(write, KEYS), LargeLoad.value(write, KEYS));
+    }
+
+    Follower.Contents expected = LargeLoad.expectedContents(KEYS);
+
+    assertThat(expected.keyCount()).isEqualTo(store.size());
+    assertThat(expected.values()).hasSize(200);
+    assertThat(store).containsAllEntriesOf(expected.values());
   }
 
   @Test

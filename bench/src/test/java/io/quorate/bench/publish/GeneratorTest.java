@@ -11,10 +11,15 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class GeneratorTest {
+  /** The published run is older than these rows. They enter a section with the next one. */
+  private static final List<Row> UNPUBLISHED =
+      List.of(Row.LARGE_FILL, Row.LARGE_RESTART, Row.LARGE_REFILL);
+
   private final ObjectNode json = SyntheticRun.json();
 
   @BeforeEach
@@ -27,7 +32,8 @@ final class GeneratorTest {
 
   @Test
   void everyRowIsInOneSection() {
-    assertThat(Section.allRows()).containsExactlyInAnyOrder(Row.values());
+    assertThat(Stream.concat(Section.allRows().stream(), UNPUBLISHED.stream()))
+        .containsExactlyInAnyOrder(Row.values());
   }
 
   @Test

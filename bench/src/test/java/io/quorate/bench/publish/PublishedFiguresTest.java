@@ -3,6 +3,7 @@ package io.quorate.bench.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.bench.overload.OverloadRun;
+import io.quorate.bench.results.Row;
 import io.quorate.charts.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,12 @@ final class PublishedFiguresTest {
           .usingCharset(StandardCharsets.UTF_8)
           .hasContent(file.getValue());
     }
+  }
+
+  @Test
+  void everyRowOfThePublishedRunIsInASection() throws IOException {
+    assertThat(Json.parse(Files.readAllBytes(RUN)).path("rows").findValuesAsText("row"))
+        .containsExactlyInAnyOrderElementsOf(Section.allRows().stream().map(Row::id).toList());
   }
 
   @Test
