@@ -29,6 +29,12 @@ final class JavaOptionsTest {
         .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
   }
 
+  @Test
+  void concurrentRefinementIsUnlockedAndThenDisabled() throws IOException {
+    assertThat(options())
+        .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-G1UseConcRefinement");
+  }
+
   /** The same goes for an experimental option. */
   @Test
   void youngGenerationMayShrinkOnceThatIsUnlocked() throws IOException {
