@@ -10,6 +10,17 @@ public enum LogLevel {
   WARN,
   ERROR;
 
+  /**
+   * A one-line warning if LOG_LEVEL has this value. A node starts anyway, because its environment
+   * may set the variable for other programs, which know other levels.
+   */
+  public static Optional<String> warning(String value) {
+    return parse(value).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "LOG_LEVEL is \"" + value + "\", so info applies; it takes debug, info, warn or error");
+  }
+
   public static Optional<LogLevel> parse(String name) {
     return switch (name.strip().toLowerCase(Locale.ROOT)) {
       case "debug" -> Optional.of(DEBUG);

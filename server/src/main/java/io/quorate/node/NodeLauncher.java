@@ -2,12 +2,14 @@ package io.quorate.node;
 
 import io.quorate.client.http.Threads;
 import io.quorate.command.ExitStatus;
+import io.quorate.logging.LogLevel;
 import io.quorate.logging.StandardError;
 import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.MemoryVariables;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Variable;
 import io.quorate.peer.connect.NameResolver;
 import java.security.Security;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ final class NodeLauncher {
       Environment environment = new Environment(System.getenv());
       NodeConfig config = NodeConfig.read(environment);
       NameResolver.PLATFORM.fallBackOn(config.fallbackSuffix());
+      LogLevel.warning(environment.text(Variable.LOG_LEVEL)).ifPresent(LOG::warn);
       MemoryVariables.warning(environment, config).ifPresent(LOG::warn);
       DescriptorBudget.ofThisNode().warning(environment).ifPresent(LOG::warn);
       stop.install(config.exitOnStdinClose());

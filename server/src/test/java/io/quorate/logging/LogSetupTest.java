@@ -69,9 +69,14 @@ final class LogSetupTest {
   }
 
   @Test
-  void invalidLevelIsRefusedWithTheOtherVariables() {
-    assertThatThrownBy(() -> NodeConfig.read(new Environment(Map.of("LOG_LEVEL", "loud"))))
-        .hasMessage("LOG_LEVEL: got \"loud\"; takes debug, info, warn or error");
+  void unknownLevelGetsAWarningAndKeepsNoNodeFromStarting() throws Exception {
+    NodeConfig.read(new Environment(Map.of("ROLE", "leader", "LOG_LEVEL", "loud")));
+    LogSetup.setLevels(context, "loud");
+
+    assertThat(context.getLogger(NodeConfig.class).getEffectiveLevel()).hasToString("INFO");
+    assertThat(LogLevel.warning("loud"))
+        .hasValue("LOG_LEVEL is \"loud\", so info applies; it takes debug, info, warn or error");
+    assertThat(LogLevel.warning("warn")).isEmpty();
   }
 
   private static Environment environment(String format) {

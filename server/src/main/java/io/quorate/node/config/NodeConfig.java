@@ -13,7 +13,6 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
 import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.logging.LogFormat;
-import io.quorate.logging.LogLevel;
 import io.quorate.memory.MemoryPlan;
 import io.quorate.replication.api.Role;
 import java.math.BigDecimal;
@@ -185,10 +184,6 @@ public record NodeConfig(
     String format = environment.text(Variable.LOG_FORMAT);
     if (LogFormat.parse(format).isEmpty()) {
       throw new InvalidVariableException(Variable.LOG_FORMAT, format);
-    }
-    String level = environment.text(Variable.LOG_LEVEL);
-    if (LogLevel.parse(level).isEmpty()) {
-      throw new InvalidVariableException(Variable.LOG_LEVEL, level);
     }
   }
 

@@ -33,9 +33,14 @@ final class InlineCommentTest {
     };
   }
 
-  /** The cluster's token is checked when it is loaded, by a message that does not quote it. */
+  /**
+   * The cluster's token is checked when it is loaded, by a message that does not quote it. An
+   * unknown log level gets a warning.
+   */
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLUSTER_TOKEN")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CLUSTER_TOKEN", "LOG_LEVEL"})
   void everyVariableRefusesAComment(Variable variable) {
     Map<String, String> variables = new HashMap<>(Map.of("ROLE", "leader", "DATA_DIR", "data"));
     variables.put(variable.name(), valueOf(variable) + " # a note");
