@@ -150,7 +150,8 @@ final class KeyIndexTest {
 
   @Test
   void iteratorKeepsTheKeysThatTakeTheNumbersOfRemovedOnes() {
-    List<Key> keys = new ArrayList<>(IntStream.range(0, 5000).mapToObj(i -> Key.of("k" + i)).toList());
+    List<Key> keys =
+        new ArrayList<>(IntStream.range(0, 5000).mapToObj(i -> Key.of("k" + i)).toList());
     Collections.shuffle(keys, new Random(1));
     keys.forEach(this::add);
     Iterator<Key> doomed = keys.subList(0, 2500).iterator();
