@@ -15,7 +15,7 @@ public enum LogLevel {
    * may set the variable for other programs, which know other levels.
    */
   public static Optional<String> warning(String value) {
-    return parse(value).isPresent()
+    return value.isBlank() || parse(value).isPresent()
         ? Optional.empty()
         : Optional.of(
             "LOG_LEVEL is \"" + value + "\", so info applies; it takes debug, info, warn or error");

@@ -9,7 +9,6 @@ import io.quorate.node.config.Environment;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.MemoryVariables;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.Variable;
 import io.quorate.peer.connect.NameResolver;
 import java.security.Security;
 import org.slf4j.Logger;
@@ -37,7 +36,7 @@ final class NodeLauncher {
       Environment environment = new Environment(System.getenv());
       NodeConfig config = NodeConfig.read(environment);
       NameResolver.PLATFORM.fallBackOn(config.fallbackSuffix());
-      LogLevel.warning(environment.text(Variable.LOG_LEVEL)).ifPresent(LOG::warn);
+      LogLevel.warning(System.getenv().getOrDefault("LOG_LEVEL", "")).ifPresent(LOG::warn);
       MemoryVariables.warning(environment, config).ifPresent(LOG::warn);
       DescriptorBudget.ofThisNode().warning(environment).ifPresent(LOG::warn);
       stop.install(config.exitOnStdinClose());

@@ -77,6 +77,7 @@ final class LogSetupTest {
     assertThat(LogLevel.warning("loud"))
         .hasValue("LOG_LEVEL is \"loud\", so info applies; it takes debug, info, warn or error");
     assertThat(LogLevel.warning("warn")).isEmpty();
+    assertThat(LogLevel.warning("")).isEmpty();
   }
 
   private static Environment environment(String format) {
