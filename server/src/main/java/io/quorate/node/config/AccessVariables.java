@@ -69,9 +69,6 @@ final class AccessVariables {
     if (text.isEmpty()) {
       return AuditPrefixes.NONE;
     }
-    if (InlineComment.isIn(text)) {
-      throw new InvalidVariableException(Variable.AUDIT_PREFIXES, text);
-    }
     if (text.equals("*")) {
       return AuditPrefixes.ALL;
     }
@@ -84,14 +81,19 @@ final class AccessVariables {
     }
     ValidationErrors errors = new ValidationErrors();
     List<Key> prefixes = new ArrayList<>();
-    // If a space was meant as part of a prefix, the text before it covers the same keys.
-    for (String prefix : text.split("\\s*,\\s*|\\s+", -1)) {
-      prefixes.add(PercentEncoding.key(prefix.getBytes(StandardCharsets.UTF_8), errors));
+    for (String prefix : text.split(",", -1)) {
+      prefixes.add(PercentEncoding.key(prefix.strip().getBytes(StandardCharsets.UTF_8), errors));
     }
     if (errors.any() || prefixes.size() > MAX_AUDIT_PREFIXES) {
       throw new InvalidVariableException(Variable.AUDIT_PREFIXES, text);
     }
-    return new AuditPrefixes(prefixes);
+    // A space may be part of a prefix, separate two, or precede a comment. All three are audited.
+    for (String word : InlineComment.removeFrom(text).split("[,\\s]+", -1)) {
+      if (!word.isEmpty()) {
+        prefixes.add(PercentEncoding.key(word.getBytes(StandardCharsets.UTF_8), errors));
+      }
+    }
+    return new AuditPrefixes(prefixes.stream().distinct().toList());
   }
 
   private static Tls tls(Environment environment, boolean hasCertificate)

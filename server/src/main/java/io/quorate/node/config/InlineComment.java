@@ -2,11 +2,12 @@ package io.quorate.node.config;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Detects a comment after a setting. A shell drops it, but systemd and {@code docker run
- * --env-file} pass it on as part of the value. It is refused, and never dropped: a node may have
+ * --env-file} pass it on as part of the value. It is never dropped from a path: a node may have
  * its data in a directory with such a name.
  */
 public final class InlineComment {
@@ -19,15 +20,22 @@ public final class InlineComment {
       "a path without a comment: " + REMEDY + ", or create this path if it is meant literally";
 
   /** As in {@code a # note}, but not in the list {@code a, #b}. */
-  private static final Pattern AFTER_SPACE = Pattern.compile("(^|[^,\\s])\\s+[#;]");
+  private static final String AFTER_SPACE = "(?<![,\\s])\\s+[#;]";
 
   /** systemd turns {@code "a" # note} into {@code a# note}. */
-  private static final Pattern BEFORE_WORDS = Pattern.compile("#[^,]*\\s[^,\\s]");
+  private static final String BEFORE_WORDS = "#[^,]*\\s[^,\\s]";
+
+  private static final Pattern START = Pattern.compile(AFTER_SPACE + "|" + BEFORE_WORDS);
 
   private InlineComment() {}
 
   static boolean isIn(String value) {
-    return AFTER_SPACE.matcher(value).find() || BEFORE_WORDS.matcher(value).find();
+    return START.matcher(value).find();
+  }
+
+  static String removeFrom(String value) {
+    Matcher comment = START.matcher(value);
+    return comment.find() ? value.substring(0, comment.start()) : value;
   }
 
   /** The part of a path that exists has no comment, whatever its name. */

@@ -35,12 +35,12 @@ final class InlineCommentTest {
 
   /**
    * The cluster's token is checked when it is loaded, by a message that does not quote it. An
-   * unknown log level gets a warning.
+   * unknown log level gets a warning. The audited prefixes may have a comment.
    */
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"CLUSTER_TOKEN", "LOG_LEVEL"})
+      names = {"CLUSTER_TOKEN", "LOG_LEVEL", "AUDIT_PREFIXES"})
   void everyVariableRefusesAComment(Variable variable) {
     Map<String, String> variables = new HashMap<>(Map.of("ROLE", "leader", "DATA_DIR", "data"));
     variables.put(variable.name(), valueOf(variable) + " # a note");
@@ -79,6 +79,10 @@ final class InlineCommentTest {
       value = {
         "config/ locks/ | locks/a",
         "config/ , locks/ | locks/a",
+        "config/,locks/ # no other | locks/a",
+        "locks/# no other | locks/a",
+        "order #1/,locks/ | locks/a",
+        "#1 a/ | #1 a/b",
         "two words/ | two words/a",
         "#tags/, c#/ | #tags/a",
         "config/, #tags/ | #tags/a",
