@@ -64,6 +64,16 @@ final class RestoreCommandTest {
   }
 
   @Test
+  void onlyAVariableCanHaveACommentAfterTheDirectory() {
+    start();
+    run(0, "backup", path("backup"));
+    commandVariables.put("DATA_DIR", path("data # a note"));
+
+    assertThat(run(2, "restore", path("backup"))).contains("DATA_DIR", "a line of its own");
+    run(0, "restore", path("backup"), "--data-dir", path("attempt #2"));
+  }
+
+  @Test
   void backupOfASecuredNodeWithoutADiskIsMarked() {
     EmbeddedNode secured = startSecured();
     run(0, "put", "k", "secret");

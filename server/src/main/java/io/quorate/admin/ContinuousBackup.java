@@ -6,7 +6,6 @@ import io.quorate.backup.follow.Reporter;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.log.directory.DataDirectory;
-import io.quorate.node.config.InlineComment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,9 +43,6 @@ final class ContinuousBackup {
         || Files.exists(folder.resolve(DataDirectory.IDENTITY))) {
       throw CommandException.flag(
           "FILE", folder.toString(), "a folder for the backup, which is no node's DATA_DIR");
-    }
-    if (InlineComment.isIn(folder)) {
-      throw CommandException.flag("FILE", folder.toString(), InlineComment.PLAIN_PATH);
     }
     var recorder = new Recorder(folder, cluster, time, parseMinFree(minFree), reporter);
     var ended = new CountDownLatch(1);

@@ -103,8 +103,8 @@ final class RestoreCommand implements Subcommand {
       throw CommandException.badUsage(
           "--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
     }
-    if (InlineComment.isIn(to)) {
-      throw CommandException.flag("--data-dir", to.toString(), InlineComment.PLAIN_PATH);
+    if (directory == null && InlineComment.isIn(to)) {
+      throw CommandException.flag("DATA_DIR", to.toString(), InlineComment.PLAIN_PATH);
     }
     List<String> configured = configuredMembers(terminal);
     RestoreReport report;

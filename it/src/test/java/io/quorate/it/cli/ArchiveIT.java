@@ -154,6 +154,15 @@ final class ArchiveIT {
   }
 
   @Test
+  void unitOfTheContinuousBackupRefusesACommentAfterItsFolder() {
+    quorate.set("SCRIPT", quorate.home().resolve("systemd/backup.sh").toString());
+    quorate.set("BACKUP_DIR", "backups # on the share");
+
+    assertThat(quorate.output("KEEP_FOR=7d bash \"$SCRIPT\" --follow 2>&1; [ $? = 2 ]"))
+        .contains("put the comment on a line of its own");
+  }
+
+  @Test
   void unitOfTheContinuousBackupRunsUntilItIsStopped() throws IOException, InterruptedException {
     assumeTrue(OS.LINUX.isCurrentOs(), "systemd needs Linux");
     Path unit = quorate.home().resolve("systemd/quorate-continuous-backup.service");
