@@ -153,6 +153,15 @@ final class ArchiveIT {
     assertThat(directory).isDirectoryContaining("glob:**/quorate-*.snapshot");
   }
 
+  /** An upgrade replaces the unit, and must not stop a node whose security was turned off. */
+  @Test
+  void unitLeavesUnsecuredStartToTheSettingsOfTheNode() {
+    assertThat(quorate.home().resolve("systemd/quorate.service"))
+        .content()
+        .contains("EnvironmentFile=")
+        .doesNotContain("UNSECURED_START");
+  }
+
   @Test
   void unitOfTheContinuousBackupRefusesACommentAfterItsFolder() {
     quorate.set("SCRIPT", quorate.home().resolve("systemd/backup.sh").toString());

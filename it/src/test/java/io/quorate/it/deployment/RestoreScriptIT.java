@@ -106,8 +106,10 @@ final class RestoreScriptIT {
     assertRefused("MIN_WRITE_QUORUM=2 " + RESTORE + "backup", "needs MIN_WRITE_QUORUM=1");
     assertRefused("CLUSTER_URLS=http://other:1 " + RESTORE + "backup", "--allow-other-members");
 
-    terminal.type("echo refuse | tee old/secured volumes/{leader,follower-1}/secured");
-    assertRefused(RESTORE + "backup", "has no AUTH_FILE");
+    for (String mark : List.of("warn", "refuse")) {
+      terminal.type("echo " + mark + " | tee old/secured volumes/{leader,follower-1}/secured");
+      assertRefused(RESTORE + "backup", "has no AUTH_FILE");
+    }
     terminal.type(
         "AUTH_FILE=clients CLUSTER_URLS=http://other:1 "
             + RESTORE
