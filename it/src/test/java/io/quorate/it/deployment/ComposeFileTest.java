@@ -97,6 +97,15 @@ final class ComposeFileTest {
     }
   }
 
+  /** The upgrade of 1.5 keeps the old image, which takes any argument for a new client's token. */
+  @Test
+  void tokenOfTheBackupIsRequestedWithoutAnArgument() throws Exception {
+    assertThat(service("docker-compose.closed.yml", "backup-credentials"))
+        .contains("FOR_BACKUP: \"true\"")
+        .doesNotContain("command:");
+    assertThat(read("docker/credentials")).contains("\"${FOR_BACKUP:-}\" = true");
+  }
+
   /** An engine's default of 10 s is less than a node may need. */
   @Test
   void nodesGetTimeToStop() throws Exception {
