@@ -7,6 +7,11 @@ if [[ -z ${JAVA_HOME:-} && -n ${CREDENTIALS_DIRECTORY:-} && -f $CREDENTIALS_DIRE
   export JAVA_HOME
 fi
 if [[ ${1:-} == --follow ]]; then
+  # systemd passes a comment on as part of the value, and the backup would begin anew in a folder of that name.
+  if [[ $BACKUP_DIR =~ [[:space:]][#\;]|#[[:space:]] && ! -d $BACKUP_DIR ]]; then
+    echo "BACKUP_DIR: got \"$BACKUP_DIR\"; put the comment on a line of its own, or create this folder" >&2
+    exit 2
+  fi
   exec quorate backup --follow "$BACKUP_DIR" --keep "$KEEP_FOR" --min-free "${MIN_FREE:-auto}"
 fi
 
