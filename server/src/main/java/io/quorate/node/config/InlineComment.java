@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Detects a comment after a setting. A shell drops it, but systemd and {@code docker run
- * --env-file} pass it on as part of the value. It is never dropped from a path: a node may have
- * its data in a directory with such a name.
+ * --env-file} pass it on as part of the value. It is never dropped from a path: a node may have its
+ * data in a directory with such a name.
  */
 public final class InlineComment {
 
