@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyIndex {
   /**
    * The heap of a key: four bytes in the table, and eight in a leaf. Keys in random order fill the
-   * leaves to about 70 %.
+   * leaves to about 70 %. Half-full leaves take about five bytes more for each key. They are left
+   * by keys in descending order, and by ascending ones that are not the last of the index.
    */
   static final long BYTES_PER_KEY = 17;
 
