@@ -1,76 +1,74 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.Queue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots of a store in the byte order of their keys. One owner changes the index; any thread may
- * walk it, and holds the lock only to copy one leaf.
- *
- * <p>A key takes four bytes for its reference plus its share of a leaf, about eight bytes in all.
- * Leaves are changed in place, because copies of them would outlive the young generation.
+ * The slots of a store in the byte order of their keys, as a B+ tree of {@link IndexNode}s. One
+ * owner changes the index; any thread may walk it, and holds the lock only to copy one leaf.
  */
-@SuppressWarnings("NonApiType") // leaves need ArrayList.trimToSize
 final class KeyIndex {
-  /** The maximum number of slots in a leaf. */
-  static final int MAX_SLOTS = 256;
-
-  /** A shrinking leaf gives up its spare capacity at multiples of this size. */
-  private static final int TRIM_STEP = 32;
-
   /**
-   * Sorted leaves by their lower bound. Invariants: the first bound is the empty key, and any two
-   * neighbours together are more than half of {@link #MAX_SLOTS}.
+   * The heap of a key: four bytes in the table, and eight in a leaf. Keys in random order fill the
+   * leaves to about 70 %. Half-full leaves take about five bytes more for each key. They are left
+   * by keys in descending order, and by ascending ones that are not the last of the index.
    */
-  private final TreeMap<Slot, ArrayList<Slot>> leaves =
-      new TreeMap<>(Map.of(new Slot(Key.of("")), new ArrayList<>()));
+  static final long BYTES_PER_KEY = 17;
+
+  private static final byte[] BEFORE_ALL = {};
+
+  private final SlotTable table = new SlotTable();
+  private IndexNode root = new IndexLeaf(table, BEFORE_ALL);
 
   /** Adds a slot, whose key must be absent. */
   synchronized void add(Slot slot) {
-    ArrayList<Slot> leaf = leafOf(slot).getValue();
-    leaf.add(-Collections.binarySearch(leaf, slot) - 1, slot);
-    if (leaf.size() > MAX_SLOTS) {
-      List<Slot> upper = leaf.subList(leaf.size() / 2, leaf.size());
-      leaves.put(new Slot(upper.get(0).key()), new ArrayList<>(upper));
-      upper.clear();
-      leaf.trimToSize();
+    byte[] key = slot.key().bytes();
+    if (root.isFull()) {
+      root = IndexBranch.above(root);
     }
+    IndexNode node = root;
+    while (node instanceof IndexBranch branch) {
+      node = branch.admit(key);
+    }
+    ((IndexLeaf) node).add(key, table.add(slot));
   }
 
   /** Removes a slot, which must be present. */
   synchronized void remove(Slot slot) {
-    Map.Entry<Slot, ArrayList<Slot>> found = leafOf(slot);
-    ArrayList<Slot> leaf = found.getValue();
-    leaf.remove(Collections.binarySearch(leaf, slot));
-    if (leaf.size() % TRIM_STEP == 0) {
-      leaf.trimToSize();
+    int number = root.remove(slot.key().bytes());
+    while (root instanceof IndexBranch branch && branch.size() == 1) {
+      root = branch.child(0);
     }
-    if (leaf.size() <= MAX_SLOTS / 2) {
-      mergeIfSmall(found, leaves.higherEntry(found.getKey()));
-      mergeIfSmall(leaves.lowerEntry(found.getKey()), found);
+    int last = table.size() - 1;
+    if (number != last) {
+      byte[] moved = table.get(last).key().bytes();
+      leafOf(moved).renumber(moved, number);
     }
+    table.remove(number);
   }
 
-  private void mergeIfSmall(
-      Map.@Nullable Entry<Slot, ArrayList<Slot>> lower,
-      Map.@Nullable Entry<Slot, ArrayList<Slot>> upper) {
-    if (lower != null
-        && upper != null
-        && lower.getValue().size() + upper.getValue().size() <= MAX_SLOTS / 2) {
-      lower.getValue().addAll(upper.getValue());
-      leaves.remove(upper.getKey());
+  private IndexLeaf leafOf(byte[] key) {
+    IndexNode node = root;
+    while (node instanceof IndexBranch branch) {
+      node = branch.childOf(key);
     }
+    return (IndexLeaf) node;
   }
 
-  private Map.Entry<Slot, ArrayList<Slot>> leafOf(Slot slot) {
-    return Objects.requireNonNull(leaves.floorEntry(slot));
+  /**
+   * Reads the slots in order: once each that stays in the index, and perhaps others.
+   *
+   * <p>A slow reader would never end if it followed keys that are added ahead of it. A slot's
+   * number never rises, so the iterator leaves out the numbers that are not in use yet.
+   */
+  synchronized <T> Iterator<T> iterator(Function<Slot, T> read) {
+    return new Ascending<>(BEFORE_ALL, table.size(), read);
   }
 
   /**
@@ -80,74 +78,86 @@ final class KeyIndex {
    * @param visitor returns whether to continue
    */
   void walk(Key from, Predicate<Key> visitor) {
-    List<Slot> slots = new ArrayList<>();
-    Slot bound = new Slot(from);
-    while (bound != null) {
-      slots.clear();
-      bound = copyLeaf(bound, slots);
-      for (Slot slot : slots) {
-        if (!visitor.test(slot.key())) {
-          return;
-        }
+    Iterator<Key> keys = new Ascending<>(from.bytes(), Integer.MAX_VALUE, Slot::key);
+    while (keys.hasNext()) {
+      if (!visitor.test(keys.next())) {
+        return;
       }
     }
   }
 
   /** As {@link #walk}, in descending order from an exclusive upper bound. */
   void walkDown(Key below, Predicate<Key> visitor) {
-    List<Slot> slots = new ArrayList<>();
-    Slot bound = new Slot(below);
-    while (bound != null) {
-      slots.clear();
+    Queue<Slot> slots = new ArrayDeque<>();
+    byte[] bound = below.bytes();
+    while (bound.length > 0) {
       bound = copyLeafBelow(bound, slots);
-      for (int i = slots.size() - 1; i >= 0; i--) {
-        if (!visitor.test(slots.get(i).key())) {
+      while (!slots.isEmpty()) {
+        if (!visitor.test(slots.remove().key())) {
           return;
         }
       }
     }
   }
 
-  /** How many keys have {@code from <= key < below}. Takes a step for each leaf, not each key. */
+  /** How many keys have {@code from <= key < below}. */
   synchronized long count(Key from, Key below) {
-    if (from.compareTo(below) >= 0) {
-      return 0;
-    }
-    Slot lower = new Slot(from);
-    Slot upper = new Slot(below);
-    Map.Entry<Slot, ArrayList<Slot>> first = leafOf(lower);
-    Map.Entry<Slot, ArrayList<Slot>> last = leafOf(upper);
-    long count = 0;
-    for (List<Slot> leaf : leaves.subMap(first.getKey(), last.getKey()).values()) {
-      count += leaf.size();
-    }
-    return count - countBelow(first.getValue(), lower) + countBelow(last.getValue(), upper);
+    return Math.max(0, root.keysBelow(below.bytes()) - root.keysBelow(from.bytes()));
   }
 
-  private static int countBelow(List<Slot> leaf, Slot bound) {
-    int at = Collections.binarySearch(leaf, bound);
-    return at < 0 ? -at - 1 : at;
-  }
-
-  /** Copies a leaf up to this bound. Returns that leaf's own bound; null if there is no leaf. */
-  private synchronized @Nullable Slot copyLeafBelow(Slot below, List<Slot> into) {
-    Map.Entry<Slot, ArrayList<Slot>> found = leaves.lowerEntry(below);
-    if (found == null) {
-      return null;
+  /** Copies a leaf in descending order from this bound on. Returns the leaf's lower bound. */
+  private synchronized byte[] copyLeafBelow(byte[] below, Queue<Slot> into) {
+    IndexNode node = root;
+    while (node instanceof IndexBranch branch) {
+      node = branch.childBelow(below);
     }
-    int at = Collections.binarySearch(found.getValue(), below);
-    into.addAll(found.getValue().subList(0, at < 0 ? -at - 1 : at));
-    return found.getKey();
+    IndexLeaf leaf = (IndexLeaf) node;
+    for (int at = leaf.keysBelow(below) - 1; at >= 0; at--) {
+      into.add(table.get(leaf.numberAt(at)));
+    }
+    return leaf.lower();
   }
 
-  /**
-   * Copies the rest of a leaf from this bound on. Returns the next leaf's bound, if there is one.
-   */
-  private synchronized @Nullable Slot copyLeaf(Slot from, List<Slot> into) {
-    Map.Entry<Slot, ArrayList<Slot>> found = leafOf(from);
-    List<Slot> leaf = found.getValue();
-    int at = Collections.binarySearch(leaf, from);
-    into.addAll(leaf.subList(at < 0 ? -at - 1 : at, leaf.size()));
-    return leaves.higherKey(found.getKey());
+  /** Copies the rest of a leaf from this bound on. Returns the next leaf's bound, if any. */
+  private synchronized byte @Nullable [] copyLeaf(byte[] from, int numberLimit, Queue<Slot> into) {
+    IndexLeaf leaf = leafOf(from);
+    for (int at = leaf.keysBelow(from); at < leaf.size(); at++) {
+      if (leaf.numberAt(at) < numberLimit) {
+        into.add(table.get(leaf.numberAt(at)));
+      }
+    }
+    return leaf.upper();
+  }
+
+  /** Reads the slots whose numbers are below a limit, one leaf at a time. */
+  private final class Ascending<T> implements Iterator<T> {
+    private final int numberLimit;
+    private final Function<Slot, T> read;
+    private final Queue<Slot> slots = new ArrayDeque<>();
+
+    /** Where the keys after {@link #slots} begin; null if there are none. */
+    private byte @Nullable [] rest;
+
+    Ascending(byte[] from, int numberLimit, Function<Slot, T> read) {
+      this.rest = from;
+      this.numberLimit = numberLimit;
+      this.read = read;
+    }
+
+    @Override
+    public boolean hasNext() {
+      while (slots.isEmpty() && rest != null) {
+        rest = copyLeaf(rest, numberLimit, slots);
+      }
+      return !slots.isEmpty();
+    }
+
+    @Override
+    public T next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return read.apply(slots.remove());
+    }
   }
 }

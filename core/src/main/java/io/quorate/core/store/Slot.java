@@ -203,6 +203,17 @@ final class Slot implements Comparable<Slot> {
     }
   }
 
+  int compareKeyTo(byte[] key) {
+    while (true) {
+      long seenVersion = version;
+      byte[] seen = bytes;
+      int order = Arrays.compareUnsigned(seen, 0, keyLength, key, 0, key.length);
+      if (isStill(seen, seenVersion)) {
+        return order;
+      }
+    }
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof Slot slot && keyLength == slot.keyLength && compareTo(slot) == 0;

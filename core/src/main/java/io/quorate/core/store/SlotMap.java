@@ -1,12 +1,8 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +17,7 @@ final class SlotMap {
 
   /**
    * Keys that differ only in their last bytes have similar hashes. These bits are ignored, so that
-   * such keys stay together in a snapshot, and loading it misses the CPU's caches less often.
+   * such keys stay together in the map, and loading a snapshot misses the CPU's caches less often.
    */
   private static final int NEIGHBOUR_BITS = 12;
 
@@ -47,29 +43,5 @@ final class SlotMap {
   private ConcurrentHashMap<Slot, Slot> stripeOf(Slot slot) {
     return stripes.get(
         ((slot.hashCode() >>> NEIGHBOUR_BITS) * MIX) >>> (Integer.SIZE - STRIPE_BITS));
-  }
-
-  /** Reads each slot that stays in the map exactly once, and perhaps others. */
-  <T> Iterator<T> iterator(Function<Slot, T> read) {
-    return new Iterator<>() {
-      private final Iterator<ConcurrentHashMap<Slot, Slot>> remaining = stripes.iterator();
-      private Iterator<Slot> slots = Collections.emptyIterator();
-
-      @Override
-      public boolean hasNext() {
-        while (!slots.hasNext() && remaining.hasNext()) {
-          slots = remaining.next().values().iterator();
-        }
-        return slots.hasNext();
-      }
-
-      @Override
-      public T next() {
-        if (!hasNext()) {
-          throw new NoSuchElementException();
-        }
-        return read.apply(slots.next());
-      }
-    };
   }
 }

@@ -37,6 +37,13 @@ public final class Store {
    */
   private static final long ENTRY_OVERHEAD_BYTES = 100;
 
+  /** The index's part of {@link #ENTRY_OVERHEAD_BYTES}, on which the store's limit depends. */
+  private static final long COUNTED_INDEX_BYTES = 8;
+
+  /** The rest of a key's share of the index, and what a snapshot needs for it. */
+  private static final long UNCOUNTED_BYTES_PER_KEY =
+      KeyIndex.BYTES_PER_KEY - COUNTED_INDEX_BYTES + KeySet.BYTES_PER_KEY;
+
   /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
   private static final long EXPIRY_OVERHEAD_BYTES = 80;
 
@@ -204,9 +211,12 @@ public final class Store {
     servingEpoch = leadingEpoch;
   }
 
-  /** All entries, including tombstones. Weakly consistent: safe while the owner writes. */
+  /**
+   * All entries in the order of their keys, including tombstones. Weakly consistent: safe while the
+   * owner writes.
+   */
   public Iterable<Map.Entry<Key, Entry>> entries() {
-    return () -> slots.iterator(slot -> Map.entry(slot.key(), slot.read()));
+    return () -> index.iterator(slot -> Map.entry(slot.key(), slot.read()));
   }
 
   /** Approximate memory of all entries and receipts. */
@@ -222,7 +232,7 @@ public final class Store {
     return sizeBytes()
         + spares.sizeBytes()
         + TOMBSTONE_OVERHEAD_BYTES * tombstones
-        + KeySet.BYTES_PER_KEY * (keys + tombstones)
+        + UNCOUNTED_BYTES_PER_KEY * (keys + tombstones)
         + clientSlots.heapBytes();
   }
 
@@ -236,7 +246,7 @@ public final class Store {
     return limitBytes
         + ReceiptReserve.bytesFor(limitBytes)
         + limitBytes / SpareArrays.STORE_DIVISOR
-        + KeySet.BYTES_PER_KEY * (limitBytes / ENTRY_OVERHEAD_BYTES)
+        + UNCOUNTED_BYTES_PER_KEY * (limitBytes / ENTRY_OVERHEAD_BYTES)
         + ClientSlots.heapBytes(clientSlots);
   }
 
@@ -607,17 +617,17 @@ public final class Store {
   }
 
   /**
-   * The keys held now, and perhaps some added later. Read the entry of each key when the iterator
-   * reaches it.
+   * The keys held now, and perhaps some added later, in order. Read the entry of each key when the
+   * iterator reaches it.
    */
   public Iterator<Key> keyIterator() {
-    return slots.iterator(Slot::key);
+    return index.iterator(Slot::key);
   }
 
   /** The keys whose entry has at most this version. Only the owner may call this method. */
   public KeySet keysThrough(long version) {
     KeySet found = new KeySet(keys + tombstones);
-    slots
+    index
         .iterator(slot -> slot)
         .forEachRemaining(
             slot -> {
