@@ -7,11 +7,10 @@ import io.quorate.core.data.RequestId;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Entry;
-import io.quorate.core.store.KeySet;
+import io.quorate.core.store.MarkedKeys;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ public final class SnapshotInstall {
    * For a full snapshot: the stored keys that it covers and has not sent yet. Those that remain are
    * dropped at the end, or evicted earlier if the store is full.
    */
-  private final KeySet unseen;
+  private final MarkedKeys unseen;
 
   private boolean hasEvicted;
 
@@ -78,7 +77,7 @@ public final class SnapshotInstall {
     this.entering = entering;
     this.priorState = priorState;
     this.inPlace = head.isFull() && (entering || !priorState.intact() || priorState.empty());
-    this.unseen = head.isFull() ? store.keysThrough(newestCovered()) : new KeySet(0);
+    this.unseen = head.isFull() ? store.keysThrough(newestCovered()) : MarkedKeys.none();
   }
 
   /**
@@ -241,7 +240,9 @@ public final class SnapshotInstall {
 
   /** Drops the keys that the completed snapshot did not contain. */
   void dropUnseen(Store store) {
-    unseen.forEach(key -> drop(key, store));
+    for (Key key = unseen.poll(); key != null; key = unseen.poll()) {
+      drop(key, store);
+    }
   }
 
   private void drop(Key key, Store store) {
@@ -261,10 +262,12 @@ public final class SnapshotInstall {
    * key is left. The snapshot restores those that it contains.
    */
   void evict(Store store, long maxBytes) {
-    Iterator<Key> next = unseen.iterator();
-    while (store.sizeBytes() > maxBytes && next.hasNext()) {
-      drop(next.next(), store);
-      next.remove();
+    while (store.sizeBytes() > maxBytes) {
+      Key key = unseen.poll();
+      if (key == null) {
+        break;
+      }
+      drop(key, store);
       hasEvicted = true;
     }
     if (store.sizeBytes() > maxBytes && replacesAll()) {

@@ -33,7 +33,14 @@ final class Slot implements Comparable<Slot> {
 
   private static final int EXPIRY_BYTES = Long.BYTES + Byte.BYTES;
 
+  // The bits of the flags. A field for each would add eight bytes to a slot.
+  private static final int EXPIRES = 1;
+  private static final int CONFIRMED = 2;
+
   private final char keyLength;
+
+  /** See {@link MarkedKeys}. Only the owner uses it. */
+  private boolean marked;
 
   /**
    * Begins with the key. An array that holds only the key may be shared, and is never written.
@@ -46,8 +53,7 @@ final class Slot implements Comparable<Slot> {
 
   // These describe the packed value.
   private volatile long version;
-  private boolean expires;
-  private boolean confirmed;
+  private byte flags;
 
   /** A slot without an entry. It can be used to look up the key. */
   Slot(Key key) {
@@ -115,14 +121,26 @@ final class Slot implements Comparable<Slot> {
         && version < mutation.version()
         && value != null
         && bytes.length == keyLength + value.length
-        && !expires
+        && !has(EXPIRES)
         && mutation.attributes().expiresAtMillis() == 0
         && mutation.attributes().lease() == null;
   }
 
+  private boolean has(int flag) {
+    return (flags & flag) != 0;
+  }
+
+  boolean isMarked() {
+    return marked;
+  }
+
+  void setMarked(boolean now) {
+    marked = now;
+  }
+
   /** The result is arbitrary, or null, if the owner writes meanwhile. */
   private @Nullable Entry unpack(byte[] packed, Entry.Epoch epoch, long packedVersion) {
-    int end = packed.length - (expires ? EXPIRY_BYTES : 0);
+    int end = packed.length - (has(EXPIRES) ? EXPIRY_BYTES : 0);
     if (end < keyLength) {
       return null;
     }
@@ -132,7 +150,7 @@ final class Slot implements Comparable<Slot> {
             : Attributes.expiring(packed[end + Long.BYTES], ByteBuffer.wrap(packed).getLong(end));
     Entry copy =
         Entry.of(Arrays.copyOfRange(packed, keyLength, end), epoch, packedVersion, attributes);
-    if (confirmed) {
+    if (has(CONFIRMED)) {
       copy.setConfirmed(copy);
     }
     return copy;
@@ -159,8 +177,8 @@ final class Slot implements Comparable<Slot> {
       return;
     }
     VarHandle.storeStoreFence();
-    expires = entry instanceof Entry.Expiring;
-    confirmed = entry.isConfirmed();
+    boolean expires = entry instanceof Entry.Expiring;
+    flags = (byte) ((expires ? EXPIRES : 0) | (entry.isConfirmed() ? CONFIRMED : 0));
     int end = keyLength + value.length;
     int length = end + (expires ? EXPIRY_BYTES : 0);
     byte[] packed = bytes;

@@ -40,9 +40,8 @@ public final class Store {
   /** The index's part of {@link #ENTRY_OVERHEAD_BYTES}, on which the store's limit depends. */
   private static final long COUNTED_INDEX_BYTES = 8;
 
-  /** The rest of a key's share of the index, and what a snapshot needs for it. */
-  private static final long UNCOUNTED_BYTES_PER_KEY =
-      KeyIndex.BYTES_PER_KEY - COUNTED_INDEX_BYTES + KeySet.BYTES_PER_KEY;
+  /** The rest of a key's share of the index. */
+  private static final long UNCOUNTED_BYTES_PER_KEY = KeyIndex.BYTES_PER_KEY - COUNTED_INDEX_BYTES;
 
   /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
   private static final long EXPIRY_OVERHEAD_BYTES = 80;
@@ -226,7 +225,7 @@ public final class Store {
 
   /**
    * The heap of the store, including what {@link #sizeBytes()} does not count, and what a snapshot
-   * needs for each key and client slot. Only the owner may call this method.
+   * needs for each client slot. Only the owner may call this method.
    */
   public long heapBytes() {
     return sizeBytes()
@@ -608,6 +607,7 @@ public final class Store {
       }
       slots.remove(slot);
       index.remove(slot);
+      slot.setMarked(false); // an iterator may still hold it
       changes.record(key);
       expiries.replaced(slot, held, null);
       leases.replaced(slot, held, null);
@@ -624,18 +624,15 @@ public final class Store {
     return index.iterator(Slot::key);
   }
 
-  /** The keys whose entry has at most this version. Only the owner may call this method. */
-  public KeySet keysThrough(long version) {
-    KeySet found = new KeySet(keys + tombstones);
+  /**
+   * The keys whose entry has at most this version. Any earlier result becomes invalid. Only the
+   * owner may call this method.
+   */
+  public MarkedKeys keysThrough(long version) {
     index
         .iterator(slot -> slot)
-        .forEachRemaining(
-            slot -> {
-              if (slot.version() <= version) {
-                found.add(slot);
-              }
-            });
-    return found;
+        .forEachRemaining(slot -> slot.setMarked(slot.version() <= version));
+    return new MarkedKeys(slots::get, index.iterator(slot -> slot));
   }
 
   /**
