@@ -19,6 +19,9 @@ public final class SendWindow {
   /** About how long a follower takes to receive a chunk at best. */
   private static final long CHUNK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** The leader reads one chunk while the follower applies another and fsyncs a third. */
+  private static final int MIN_CHUNKS = 3;
+
   private static final int MAX_CHUNKS = 32;
 
   /** Replies closer together than this may just come from a busy follower. */
@@ -76,7 +79,8 @@ public final class SendWindow {
   }
 
   int maxChunks() {
-    return proxied ? 1 : (int) Math.min(1 + roundTrip.nanos() / CHUNK_INTERVAL_NANOS, MAX_CHUNKS);
+    long onTheLink = roundTrip.nanos() / CHUNK_INTERVAL_NANOS;
+    return proxied ? 1 : (int) Math.min(MIN_CHUNKS + onTheLink, MAX_CHUNKS);
   }
 
   /**

@@ -15,11 +15,11 @@ final class SendWindowTest {
   private final SendWindow window = new SendWindow(roundTrip, delay, 8);
 
   @Test
-  void nearLinkHasOneRequestInFlight() {
+  void nearLinkHasOneBatchAndThreeChunksInFlight() {
     roundTrip.add(MILLI / 2);
     assertThat(window.spacingNanos(0)).isZero();
     assertThat(window.spacingNanos(1)).isEqualTo(SendWindow.FULL);
-    assertThat(window.maxChunks()).isOne();
+    assertThat(window.maxChunks()).isEqualTo(3);
   }
 
   @Test
@@ -35,7 +35,7 @@ final class SendWindowTest {
     assertThat(window.spacingNanos(79)).isZero();
     assertThat(window.spacingNanos(80)).isEqualTo(20 * MILLI / 80);
     assertThat(window.spacingNanos(160)).isEqualTo(SendWindow.FULL);
-    assertThat(window.maxChunks()).isEqualTo(21);
+    assertThat(window.maxChunks()).isEqualTo(23);
   }
 
   @Test
