@@ -27,12 +27,6 @@ final class GroupCommit {
   private static final long DISK_FULL_RETRY_NANOS = 1_000_000_000;
 
   /**
-   * Each drain preallocates at least this much of the spare segment, so that no drain has to wait
-   * for all of it.
-   */
-  private static final int MIN_PREALLOCATION_BYTES = 1 << 20;
-
-  /**
    * One fsync covers about this much at most. A leader collects larger backlogs than its followers,
    * so without a limit, its fsyncs would take longer on an equal disk, and it would hand over.
    */
@@ -170,8 +164,7 @@ final class GroupCommit {
         segments.fsync();
       }
       reportPersisted();
-      segments.prepareSpare(
-          Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
+      segments.prepareSpare(segments.written() - before);
       segments.publishCapacity();
       return Math.min(
           awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now), nanosUntilSeal(now));
@@ -252,7 +245,7 @@ final class GroupCommit {
     if (backoffNanos > 0) {
       return backoffNanos;
     }
-    boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
+    boolean canContinue = unwritten.hasRemaining() && !segments.isSpareBackingOff(now);
     if (canContinue
         || segments.fsynced()
             < Math.min(Math.max(fsyncRequestedThrough, fsyncBarrier), segments.written())) {

@@ -43,6 +43,7 @@ final class SegmentWriter {
   private final LongSupplier nanoTime;
   private final SealedSegments segments;
   private final PreallocatedSegment spare;
+  private final PreallocationPace pace = new PreallocationPace();
   private final GroupFormat groups;
   private final long incarnation;
   private final Durations fsyncs = new Durations();
@@ -232,11 +233,24 @@ final class SegmentWriter {
     TailRepair.rewrite(segment.file(), fsyncedOffset, segment.offset());
   }
 
-  /** Prepares more of the next segment. */
-  void prepareSpare(long maxBytes, long nowNanos) throws IOException {
-    if (!backoff.isActive()) {
-      spare.prepare(segment().number() + 1, segmentBytes, maxBytes, nowNanos);
+  /** Prepares more of the next segment if it is time to, after so many bytes of records. */
+  void prepareSpare(long writtenBytes) throws IOException {
+    if (backoff.isActive() || spare.isReady()) {
+      return;
     }
+    long startNanos = nanoTime.getAsLong();
+    long stepBytes = pace.stepBytes(dueZeros(), writtenBytes, startNanos);
+    if (stepBytes > 0) {
+      spare.prepare(segment().number() + 1, segmentBytes, stepBytes, startNanos);
+      pace.onStep(startNanos, nanoTime.getAsLong());
+    }
+  }
+
+  /** The disk counts as full until a segment is complete again, so then all of it is due. */
+  private long dueZeros() {
+    return spare.wasRefused()
+        ? segmentBytes
+        : PreallocationPace.dueBytes(segment().offset(), spare.filledBytes());
   }
 
   /** How many zeros this process has written. Any thread. */
@@ -251,7 +265,12 @@ final class SegmentWriter {
 
   /** Nanoseconds until preallocation of the next segment can continue. */
   long spareWaitNanos(long nowNanos) {
-    return spare.waitNanos(nowNanos);
+    return Math.max(spare.waitNanos(nowNanos), pace.waitNanos(dueZeros(), nowNanos));
+  }
+
+  /** Whether the disk was too full for the next segment, and the retry is not yet due. */
+  boolean isSpareBackingOff(long nowNanos) {
+    return spare.waitNanos(nowNanos) > 0;
   }
 
   /** Nanoseconds until a write that found the disk full is retried; 0 if there is no such write. */

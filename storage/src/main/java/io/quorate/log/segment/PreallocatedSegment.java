@@ -51,6 +51,11 @@ public final class PreallocatedSegment {
     return writtenBytes.get();
   }
 
+  /** The zeros of the spare segment so far. */
+  public long filledBytes() {
+    return file == null ? 0 : filledBytes;
+  }
+
   public boolean isReady() {
     return ready;
   }

@@ -1,0 +1,56 @@
+package io.quorate.log;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when the next segment gets its zeros. Records wait behind them, so on a slow disk a burst
+ * of zeros would let writes time out.
+ *
+ * <p>The next segment keeps an eighth ahead of the records in the current one, and so takes an even
+ * share of the disk's bandwidth. Beyond that, it grows in a fifth of the disk's time. One thread.
+ */
+final class PreallocationPace {
+  /** Each step has its own fsync, which smaller steps would not be worth. */
+  static final int MIN_STEP_BYTES = 1 << 20;
+
+  private static final int PAUSE_FACTOR = 4;
+
+  /** Applies after a step that the disk has stalled. */
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private long lastStepEndNanos;
+  private long pauseNanos;
+
+  /**
+   * How many zeros are due.
+   *
+   * @param usedBytes of the current segment
+   * @param filledBytes of the next one
+   */
+  static long dueBytes(long usedBytes, long filledBytes) {
+    return Math.max(0, usedBytes + usedBytes / 8 - filledBytes);
+  }
+
+  /**
+   * How many zeros to write now. Arrears, as after a restart, are not made up in one step.
+   *
+   * @param writtenBytes the records since the last call
+   */
+  long stepBytes(long dueBytes, long writtenBytes, long nowNanos) {
+    return waitNanos(dueBytes, nowNanos) > 0
+        ? 0
+        : Math.max(MIN_STEP_BYTES, Math.min(dueBytes, 2 * writtenBytes));
+  }
+
+  void onStep(long startNanos, long endNanos) {
+    lastStepEndNanos = endNanos;
+    pauseNanos = Math.min(PAUSE_FACTOR * (endNanos - startNanos), MAX_PAUSE_NANOS);
+  }
+
+  /** The time until the next step. */
+  long waitNanos(long dueBytes, long nowNanos) {
+    return dueBytes > 0 || pauseNanos == 0
+        ? 0
+        : Math.max(0, pauseNanos - (nowNanos - lastStepEndNanos));
+  }
+}
