@@ -9,6 +9,7 @@ import io.quorate.core.store.Entry;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.core.store.StoreCopy;
+import io.quorate.core.store.UnconfirmedBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,11 +42,11 @@ final class BatchVisibilityTest {
   void confirmedBatchDoesNotReplaceNewerConfirmedValues() {
     List<Mutation> both = write(1, "x");
     Mutation newer = mutation("b", "newer", 1, 3);
-    store.putUnconfirmed(both);
+    UnconfirmedBatch batch = store.putUnconfirmed(both);
     store.putUnconfirmed(newer);
     assertThat(store.confirmed(FIRST)).isNull();
     store.confirm(newer);
-    store.confirmBatch(both);
+    store.confirmBatch(batch);
     assertThat(version(store.confirmed(FIRST))).isEqualTo(1);
     assertThat(version(store.confirmed(LAST))).isEqualTo(3);
   }
@@ -86,8 +87,7 @@ final class BatchVisibilityTest {
   }
 
   private void putAndConfirm(List<Mutation> write) {
-    store.putUnconfirmed(write);
-    store.confirmBatch(write);
+    store.confirmBatch(store.putUnconfirmed(write));
   }
 
   /**

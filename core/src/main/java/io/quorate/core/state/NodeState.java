@@ -16,6 +16,7 @@ import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.message.Reply;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
+import io.quorate.core.store.UnconfirmedBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -169,12 +170,14 @@ public final class NodeState {
    * Stores the mutations of the next write that this node appends as the leader.
    *
    * @param required the write's quorum, in follower acknowledgements
+   * @return what the store needs to confirm a batch; null for any other write
    */
-  public void append(List<Mutation> write, int required) {
+  public @Nullable UnconfirmedBatch append(List<Mutation> write, int required) {
     Invariants.check(
         write.get(0).version() == lastVersion + 1, "a leader neither repeats nor skips a version");
+    UnconfirmedBatch batch = null;
     if (Mutation.areBatch(write)) {
-      store.putUnconfirmed(write);
+      batch = store.putUnconfirmed(write);
     } else {
       for (int i = 0; i < write.size(); i++) {
         store.putUnconfirmed(write.get(i));
@@ -186,6 +189,7 @@ public final class NodeState {
       history.append(mutation, required);
     }
     appendToLog(write);
+    return batch;
   }
 
   private void appendToLog(List<Mutation> write) {

@@ -148,6 +148,7 @@ final class KeyIndex {
     public boolean hasNext() {
       while (slots.isEmpty() && rest != null) {
         rest = copyLeaf(rest, numberLimit, slots);
+        slots.forEach(Slot::prefetch);
       }
       return !slots.isEmpty();
     }

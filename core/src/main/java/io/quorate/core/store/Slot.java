@@ -36,6 +36,7 @@ final class Slot implements Comparable<Slot> {
   // The bits of the flags. A field for each would add eight bytes to a slot.
   private static final int EXPIRES = 1;
   private static final int CONFIRMED = 2;
+  private static final int REMOVED = 4;
 
   private final char keyLength;
 
@@ -51,8 +52,9 @@ final class Slot implements Comparable<Slot> {
   /** The entry, or the epoch of the packed value; null if the slot only stands for its key. */
   private volatile @Nullable Object state;
 
-  // These describe the packed value.
+  /** Of the packed value, as are the flags {@link #EXPIRES} and {@link #CONFIRMED}. */
   private volatile long version;
+
   private byte flags;
 
   /** A slot without an entry. It can be used to look up the key. */
@@ -69,6 +71,16 @@ final class Slot implements Comparable<Slot> {
       if (isStill(seen, seenVersion)) {
         return new Key(key);
       }
+    }
+  }
+
+  /**
+   * Loads this slot and the start of its array into the CPU's caches. In a loop that does nothing
+   * else, the CPU waits for many such loads at once.
+   */
+  void prefetch() {
+    if (bytes.length < keyLength) {
+      throw new IllegalStateException("a slot's array begins with its key");
     }
   }
 
@@ -128,6 +140,16 @@ final class Slot implements Comparable<Slot> {
 
   private boolean has(int flag) {
     return (flags & flag) != 0;
+  }
+
+  /** The slot has left its store. A later value of its key gets another slot. */
+  void onRemoved() {
+    flags = (byte) (flags | REMOVED);
+    marked = false; // an iterator may still hold the slot
+  }
+
+  boolean isRemoved() {
+    return has(REMOVED);
   }
 
   boolean isMarked() {

@@ -502,7 +502,7 @@ public final class Store {
   }
 
   /** As {@link #putUnconfirmed(Mutation)}, atomically for a batch with distinct keys. */
-  public void putUnconfirmed(List<Mutation> write) {
+  public UnconfirmedBatch putUnconfirmed(List<Mutation> write) {
     List<Staged> staged = new ArrayList<>(write.size());
     for (Mutation mutation : write) {
       Slot slot = slots.get(mutation.key());
@@ -511,6 +511,7 @@ public final class Store {
     }
     reveal(write);
     staged.forEach(each -> each.slot().hold(each.entry()));
+    return new UnconfirmedBatch(write, staged.stream().map(Staged::slot).toList());
   }
 
   private Entry unconfirmed(Mutation mutation, @Nullable Entry held) {
@@ -521,19 +522,22 @@ public final class Store {
 
   /** Makes an appended mutation visible to confirmed reads, unless they already see a newer one. */
   public void confirm(Mutation mutation) {
-    Slot slot = confirm(mutation, false);
-    if (slot != null) {
+    Slot slot = slots.get(mutation.key());
+    if (slot != null && confirm(slot, mutation, false)) {
       changes.record(mutation.key());
       settle(slot);
     }
   }
 
   /** As {@link #confirm(Mutation)}, atomically for a batch. */
-  public void confirmBatch(List<Mutation> write) {
+  public void confirmBatch(UnconfirmedBatch batch) {
+    List<Mutation> write = batch.mutations;
     List<Slot> changed = new ArrayList<>(write.size());
-    for (Mutation mutation : write) {
-      Slot slot = confirm(mutation, true);
-      if (slot != null) {
+    for (int at = 0; at < write.size(); at++) {
+      Mutation mutation = write.get(at);
+      Slot known = batch.slots.get(at);
+      Slot slot = known.isRemoved() ? slots.get(mutation.key()) : known;
+      if (slot != null && confirm(slot, mutation, true)) {
         changed.add(slot);
       }
     }
@@ -545,12 +549,8 @@ public final class Store {
     }
   }
 
-  /** Returns the key's slot if its confirmed entry has changed. */
-  private @Nullable Slot confirm(Mutation mutation, boolean inBatch) {
-    Slot slot = slots.get(mutation.key());
-    if (slot == null) {
-      return null;
-    }
+  /** Returns whether the slot's confirmed entry has changed. */
+  private boolean confirm(Slot slot, Mutation mutation, boolean inBatch) {
     Entry held = slot.read();
     Entry confirmed = confirmed(held);
     if (confirmed == null || confirmed.isOlderThan(mutation)) {
@@ -558,9 +558,9 @@ public final class Store {
       held.setConfirmed(
           inBatch ? new Entry.Placeholder(visible, confirmed, generation + 1) : visible);
       slot.hold(held);
-      return slot;
+      return true;
     }
-    return null;
+    return false;
   }
 
   /** Packs the slot's entry if it is confirmed, and so has no other one behind it. */
@@ -607,7 +607,7 @@ public final class Store {
       }
       slots.remove(slot);
       index.remove(slot);
-      slot.setMarked(false); // an iterator may still hold it
+      slot.onRemoved();
       changes.record(key);
       expiries.replaced(slot, held, null);
       leases.replaced(slot, held, null);

@@ -92,7 +92,7 @@ final class AppendedWrites {
     write.setReads(barriers.read(write, changes, results));
     detachments.onAppending(write.mutations(), write.writeQuorum());
     order.onAppending(write);
-    state.append(write.mutations(), write.writeQuorum());
+    write.batch = state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
     barriers.onAppended(write);
     order.onAppended(write);
@@ -112,8 +112,9 @@ final class AppendedWrites {
     pendingExpiries -= write.isExpiry() ? write.mutations().size() : 0;
     Invariants.check(pendingExpiries >= 0, "a write becomes visible once");
     List<Mutation> mutations = write.mutations();
-    if (Mutation.areBatch(mutations)) {
-      store.confirmBatch(mutations);
+    if (write.batch != null) {
+      store.confirmBatch(write.batch);
+      write.batch = null;
     } else {
       for (int i = 0; i < mutations.size(); i++) {
         store.confirm(mutations.get(i));

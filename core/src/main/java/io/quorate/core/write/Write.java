@@ -10,6 +10,7 @@ import io.quorate.core.kv.WriteResult;
 import io.quorate.core.replicate.Zones;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.store.Store;
+import io.quorate.core.store.UnconfirmedBatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,9 @@ final class Write {
    * The last versions of the lists that {@link VisibilityOrder} makes visible before this write.
    */
   List<Long> earlierLists = List.of();
+
+  /** Null unless the write is a pending batch. */
+  @Nullable UnconfirmedBatch batch;
 
   /** What the budget was charged for the pending write. */
   long chargedBytes;

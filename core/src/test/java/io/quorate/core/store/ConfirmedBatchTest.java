@@ -19,10 +19,22 @@ final class ConfirmedBatchTest {
     store.putUnconfirmed(old);
     store.confirm(old);
     List<Mutation> batch = List.of(mutation("a", "new", 1, 2), mutation("b", "new", 1, 3));
-    store.putUnconfirmed(batch);
+
+    store.confirmBatch(store.putUnconfirmed(batch));
+
+    assertThat(Objects.requireNonNull(store.newest(Key.of("a"))).isConfirmed()).isTrue();
+  }
+
+  @Test
+  void batchIsConfirmedForAKeyThatHasLeftTheStoreAndComeBack() {
+    var store = new Store(HeapRegions.NONE);
+    UnconfirmedBatch batch =
+        store.putUnconfirmed(List.of(mutation("a", "new", 1, 1), mutation("b", "new", 1, 2)));
+    store.remove(Key.of("a"), 1, 1);
+    store.putUnconfirmed(mutation("a", "newer", 1, 3));
 
     store.confirmBatch(batch);
 
-    assertThat(Objects.requireNonNull(store.newest(Key.of("a"))).isConfirmed()).isTrue();
+    assertThat(Objects.requireNonNull(store.confirmed(Key.of("a"))).version()).isOne();
   }
 }

@@ -163,7 +163,7 @@ final class KeyPageTest {
   @EnumSource(Visibility.class)
   void pageShowsOneMomentWhateverIsWrittenWhileItIsRead(Visibility shown) {
     SplittableRandom random = new SplittableRandom(6);
-    List<List<Mutation>> pending = new ArrayList<>();
+    List<UnconfirmedBatch> pending = new ArrayList<>();
     Key prefix = Key.of("k1");
     Key after = Key.of("k11");
     for (int round = 0; round < 2_000; round++) {
@@ -197,7 +197,7 @@ final class KeyPageTest {
     return item.key() + " " + item.entry().revision();
   }
 
-  private void writeAtRandom(SplittableRandom random, List<List<Mutation>> pending) {
+  private void writeAtRandom(SplittableRandom random, List<UnconfirmedBatch> pending) {
     int number = random.nextInt(25);
     Mutation first = mutation("k" + number, random.nextInt(3) > 0 ? "v" : null, 1, ++version);
     List<Mutation> batch = List.of(first, mutation("k" + (number + 3), "v", 1, ++version));
@@ -206,12 +206,9 @@ final class KeyPageTest {
       case 0 -> store.apply(first);
       case 1 -> store.applyBatch(batch);
       case 2 -> store.remove(first.key(), 1, held == null ? 0 : held.version());
-      case 3 -> {
-        store.putUnconfirmed(batch);
-        pending.add(batch);
-      }
+      case 3 -> pending.add(store.putUnconfirmed(batch));
       case 4 -> store.confirmBatch(pending.remove(0));
-      default -> pending.remove(0).forEach(store::confirm);
+      default -> pending.remove(0).mutations().forEach(store::confirm);
     }
   }
 
@@ -279,9 +276,9 @@ final class KeyPageTest {
       List<Mutation> write =
           List.of(
               mutation("a" + pair, value, 1, ++version), mutation("z" + pair, value, 1, ++version));
-      store.putUnconfirmed(write);
+      UnconfirmedBatch batch = store.putUnconfirmed(write);
       if (random.nextInt(3) > 0) {
-        store.confirmBatch(write);
+        store.confirmBatch(batch);
       }
     }
   }

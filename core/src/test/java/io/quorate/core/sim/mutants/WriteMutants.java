@@ -97,7 +97,7 @@ final class WriteMutants {
             "only the last mutation of a batch is confirmed",
             Invariant.BATCH_ATOMICITY,
             "AppendedWrites.java",
-            "store.confirmBatch(mutations);",
+            "store.confirmBatch(write.batch);",
             "store.confirm(write.last());"),
         Mutant.of(
             "an incremental snapshot is visible before it is complete",
