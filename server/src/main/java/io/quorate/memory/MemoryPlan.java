@@ -71,7 +71,7 @@ public record MemoryPlan(
 
   /** What the fixed parts leave. The collector needs a tenth of the heap to work in. */
   private long unreservedBytes() {
-    // A buffer of the queue may have grown to twice its content, and one append crosses the limit.
+    // Each of the queue's two buffers may keep the limit's size, and one append crosses the limit.
     long log = 2 * logQueueBytes() + 2 * BATCH_BYTES + valueBytes;
     long replication = windowsBytes() + FOLLOWERS * valueBytes;
     return heapBytes - heapBytes / 10 - NODE_BYTES - log - replication - comparisonBytes();
