@@ -118,7 +118,11 @@ class NodeConfigTest {
     assertThat(config.log())
         .isEqualTo(
             new LogSettings(
-                Fsync.interval(2_000_000_000L), 2_101_248, 8192, config.memory().logQueueBytes()));
+                Fsync.interval(2_000_000_000L),
+                2_101_248,
+                8192,
+                config.memory().logQueueBytes(),
+                1_050_624));
   }
 
   private static void assertDefaultLog(NodeConfig config) {
@@ -129,7 +133,8 @@ class NodeConfigTest {
                 defaults.fsync(),
                 defaults.segmentBytes(),
                 defaults.snapshotBytes(),
-                config.memory().logQueueBytes()));
+                config.memory().logQueueBytes(),
+                (1 << 20) + config.memory().valueBytes()));
   }
 
   @ParameterizedTest

@@ -9,8 +9,10 @@ package io.quorate.log;
  * @param snapshotBytes a new snapshot is due when the log after the last one is larger than both
  *     this size and that snapshot
  * @param queueBytes the log is busy while this many bytes of records wait to be persisted
+ * @param appendBytes the most capacity that one append waits for, at most half of a segment
  */
-public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes, long queueBytes) {
+public record LogSettings(
+    Fsync fsync, int segmentBytes, long snapshotBytes, long queueBytes, long appendBytes) {
 
   public static final int MIN_SEGMENT_BYTES = 1024;
 
@@ -21,6 +23,14 @@ public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes, lon
     if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException("segments of " + segmentBytes + " bytes are too small");
     }
+    if (appendBytes > segmentBytes / 2) {
+      throw new IllegalArgumentException("appends of " + appendBytes + " bytes are too large");
+    }
+  }
+
+  /** Settings for appends of up to half a segment. */
+  public LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes, long queueBytes) {
+    this(fsync, segmentBytes, snapshotBytes, queueBytes, segmentBytes / 2);
   }
 
   /** Settings in which only the capacity of the segments limits the queue. */

@@ -7,19 +7,34 @@ import java.util.concurrent.TimeUnit;
  * of zeros would let writes time out.
  *
  * <p>The next segment keeps an eighth ahead of the records in the current one, and so takes an even
- * share of the disk's bandwidth. Beyond that, it grows in a fifth of the disk's time. One thread.
+ * share of the disk's bandwidth. It keeps further ahead if appends are large, because it has to be
+ * complete once the current one cannot take another. Beyond that, it grows in a fifth of the disk's
+ * time. One thread.
  */
 final class PreallocationPace {
   /** Each step has its own fsync, which smaller steps would not be worth. */
   static final int MIN_STEP_BYTES = 1 << 20;
+
+  private static final double MIN_ZEROS_PER_BYTE = 1.125;
 
   private static final int PAUSE_FACTOR = 4;
 
   /** Applies after a step that the disk has stalled. */
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /** The zeros that are due for each byte of records. */
+  private final double zerosPerByte;
+
   private long lastStepEndNanos;
   private long pauseNanos;
+
+  /**
+   * @param appendBytes the most capacity that one append waits for
+   */
+  PreallocationPace(long segmentBytes, long appendBytes) {
+    zerosPerByte =
+        Math.max(MIN_ZEROS_PER_BYTE, (double) segmentBytes / (segmentBytes - appendBytes));
+  }
 
   /**
    * How many zeros are due.
@@ -27,8 +42,8 @@ final class PreallocationPace {
    * @param usedBytes of the current segment
    * @param filledBytes of the next one
    */
-  static long dueBytes(long usedBytes, long filledBytes) {
-    return Math.max(0, usedBytes + usedBytes / 8 - filledBytes);
+  long dueBytes(long usedBytes, long filledBytes) {
+    return Math.max(0, (long) Math.ceil(usedBytes * zerosPerByte) - filledBytes);
   }
 
   /**

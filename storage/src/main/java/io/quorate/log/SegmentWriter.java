@@ -43,7 +43,7 @@ final class SegmentWriter {
   private final LongSupplier nanoTime;
   private final SealedSegments segments;
   private final PreallocatedSegment spare;
-  private final PreallocationPace pace = new PreallocationPace();
+  private final PreallocationPace pace;
   private final GroupFormat groups;
   private final long incarnation;
   private final Durations fsyncs = new Durations();
@@ -81,6 +81,7 @@ final class SegmentWriter {
     this.backoff = new DiskFullBackoff(nanoTime);
     this.segments = new SealedSegments(directory.storage());
     this.spare = new PreallocatedSegment(directory.storage());
+    this.pace = new PreallocationPace(segmentBytes, settings.appendBytes());
     this.groups = new GroupFormat(incarnation);
     int maxGroupBytes = GroupFormat.HEADER_BYTES + Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
     boolean fsyncsEachWrite = settings.fsync().kind() == Fsync.Kind.ALWAYS;
@@ -250,7 +251,7 @@ final class SegmentWriter {
   private long dueZeros() {
     return spare.wasRefused()
         ? segmentBytes
-        : PreallocationPace.dueBytes(segment().offset(), spare.filledBytes());
+        : pace.dueBytes(segment().offset(), spare.filledBytes());
   }
 
   /** How many zeros this process has written. Any thread. */

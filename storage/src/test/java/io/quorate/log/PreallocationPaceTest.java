@@ -9,18 +9,27 @@ final class PreallocationPaceTest {
   private static final long MIB = 1 << 20;
   private static final long MILLI = 1_000_000;
 
-  private final PreallocationPace pace = new PreallocationPace();
+  private final PreallocationPace pace = new PreallocationPace(64 * MIB, 2 * MIB);
 
   @Test
   void underLoadZerosFollowTheRecordsEvenlyAndAreCompleteInTime() {
     long filled = 0;
     for (long used = 8 * MIB; used <= 56 * MIB; used += 8 * MIB) {
-      long step = pace.stepBytes(PreallocationPace.dueBytes(used, filled), 8 * MIB, 0);
+      long step = pace.stepBytes(pace.dueBytes(used, filled), 8 * MIB, 0);
       pace.onStep(-450 * MILLI, 0);
       assertThat(step).isEqualTo(9 * MIB);
       filled += step;
     }
-    assertThat(PreallocationPace.dueBytes(57 * MIB, 0)).isGreaterThan(64 * MIB);
+    assertThat(pace.dueBytes(57 * MIB, 0)).isGreaterThan(64 * MIB);
+  }
+
+  @Test
+  void allZerosAreDueOnceTheLargestAppendNoLongerFits() {
+    for (long append = MIB; append <= 32 * MIB; append += MIB) {
+      long due = new PreallocationPace(64 * MIB, append).dueBytes(64 * MIB - append, 0);
+
+      assertThat(due).as("appends of %d bytes", append).isGreaterThanOrEqualTo(64 * MIB);
+    }
   }
 
   @Test

@@ -24,7 +24,8 @@ public final class DiskVariables {
         parseFsync(fsync).orElseThrow(() -> new InvalidVariableException(Variable.FSYNC, fsync)),
         segmentBytes(environment),
         environment.number(Variable.SNAPSHOT_BYTES, MIN_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES),
-        queueBytes);
+        queueBytes,
+        appendBytes(environment));
   }
 
   /**
@@ -58,7 +59,11 @@ public final class DiskVariables {
    * log's own reserve, or a follower could refuse it for ever.
    */
   private static int segmentBytes(Environment environment) throws InvalidVariableException {
-    long minBytes = 2 * (BatchLane.BATCH_BYTES + valueBytes(environment));
+    long minBytes = 2 * appendBytes(environment);
     return (int) environment.number(Variable.SEGMENT_BYTES, minBytes, MAX_SEGMENT_BYTES);
+  }
+
+  private static long appendBytes(Environment environment) throws InvalidVariableException {
+    return BatchLane.BATCH_BYTES + valueBytes(environment);
   }
 }
