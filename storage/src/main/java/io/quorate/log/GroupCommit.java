@@ -251,7 +251,8 @@ final class GroupCommit {
             < Math.min(Math.max(fsyncRequestedThrough, fsyncBarrier), segments.written())) {
       return 0;
     }
-    long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
+    // A pause counts from the end of the preallocation, which may be long after now.
+    long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(nanoTime.getAsLong());
     if (segments.capacity().full()) {
       // A copy-on-write disk can be full although the spare segment is ready.
       next = Math.min(next, DISK_FULL_RETRY_NANOS);
