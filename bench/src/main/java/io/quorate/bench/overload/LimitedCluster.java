@@ -36,6 +36,12 @@ final class LimitedCluster implements AutoCloseable {
   private static final List<String> ETCD_QUOTA =
       List.of("env", "ETCD_QUOTA_BACKEND_BYTES=" + (8L << 30));
 
+  /**
+   * By default, etcd also keeps up to 100,000 entries of its log in memory. With large values at
+   * the machine's full speed, three members would use up the memory.
+   */
+  private static final List<String> ETCD_SHORT_LOG = List.of("env", "ETCD_SNAPSHOT_COUNT=10000");
+
   private final Bench bench;
   private final Store store;
   private final KillableCluster servers;
@@ -75,11 +81,8 @@ final class LimitedCluster implements AutoCloseable {
           }
           return endpoints;
         };
-    List<String> launcher =
-        scenario == Scenario.DISKS
-            ? LimitedDisk.launcher(bench, Scenario.DISK_BYTES_PER_SECOND)
-            : List.of();
-    KillableCluster servers = startServers(bench, store, data, network, launcher);
+    KillableCluster servers =
+        startServers(bench, store, data, network, launcher(bench, store, scenario));
     try {
       int leader = servers.urls().indexOf(servers.awaitLeader(bench));
       if (scenario == Scenario.UPLINK) {
@@ -90,6 +93,14 @@ final class LimitedCluster implements AutoCloseable {
       servers.close();
       throw failure;
     }
+  }
+
+  private static List<String> launcher(Bench bench, Store store, Scenario scenario)
+      throws CommandException {
+    if (scenario == Scenario.DISKS) {
+      return LimitedDisk.launcher(bench, Scenario.DISK_BYTES_PER_SECOND);
+    }
+    return store == Store.ETCD && scenario == Scenario.CPU_LARGE ? ETCD_SHORT_LOG : List.of();
   }
 
   private static KillableCluster startServers(
