@@ -1,5 +1,6 @@
 package io.quorate.core.store;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
@@ -192,7 +193,7 @@ final class KeyIndexTest {
   }
 
   private void remove(Key key) {
-    index.remove(model.remove(key));
+    index.remove(requireNonNull(model.remove(key)));
   }
 
   private void removeNear(Key key) {
