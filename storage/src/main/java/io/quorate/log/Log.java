@@ -47,9 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Log implements Disk {
 
-  /** Space reserved for records other than mutations, which may always be appended. */
-  private static final int RESERVE_BYTES = 64 << 10;
-
   /** Is notified of progress and failure, on the thread that calls {@link #drain}. */
   public interface Listener {
 
@@ -327,7 +324,7 @@ public final class Log implements Disk {
       return 0;
     }
     SegmentWriter.Capacity capacity = segments.capacity();
-    long reserve = Math.min(RESERVE_BYTES, settings.segmentBytes() / 8);
+    long reserve = settings.reserveBytes();
     return Math.max(0, capacity.bytes() - (queue.position() - capacity.written()) - reserve);
   }
 

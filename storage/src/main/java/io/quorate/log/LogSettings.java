@@ -19,6 +19,8 @@ public record LogSettings(
   /** Fsync always, segments of 64 MiB, a snapshot after 256 MiB. */
   public static final LogSettings DEFAULT = new LogSettings(Fsync.ALWAYS, 64 << 20, 256L << 20);
 
+  private static final int MAX_RESERVE_BYTES = 64 << 10;
+
   public LogSettings {
     if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException("segments of " + segmentBytes + " bytes are too small");
@@ -36,5 +38,18 @@ public record LogSettings(
   /** Settings in which only the capacity of the segments limits the queue. */
   public LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
     this(fsync, segmentBytes, snapshotBytes, Long.MAX_VALUE);
+  }
+
+  /** Space reserved for records other than mutations, which may always be appended. */
+  long reserveBytes() {
+    return Math.min(MAX_RESERVE_BYTES, segmentBytes / 8);
+  }
+
+  /**
+   * With less space than this in a segment, an append may have to wait for the next one. Beside the
+   * reserve, as much again allows for headers and for the key of the append's last value.
+   */
+  long appendSpaceBytes() {
+    return appendBytes + 2 * reserveBytes();
   }
 }

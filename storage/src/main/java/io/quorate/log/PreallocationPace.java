@@ -29,7 +29,7 @@ final class PreallocationPace {
   private long pauseNanos;
 
   /**
-   * @param appendBytes the most capacity that one append waits for
+   * @param appendBytes the most space in a segment that one append needs
    */
   PreallocationPace(long segmentBytes, long appendBytes) {
     zerosPerByte =

@@ -81,7 +81,7 @@ final class SegmentWriter {
     this.backoff = new DiskFullBackoff(nanoTime);
     this.segments = new SealedSegments(directory.storage());
     this.spare = new PreallocatedSegment(directory.storage());
-    this.pace = new PreallocationPace(segmentBytes, settings.appendBytes());
+    this.pace = new PreallocationPace(segmentBytes, settings.appendSpaceBytes());
     this.groups = new GroupFormat(incarnation);
     int maxGroupBytes = GroupFormat.HEADER_BYTES + Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
     boolean fsyncsEachWrite = settings.fsync().kind() == Fsync.Kind.ALWAYS;
