@@ -12,17 +12,17 @@ import java.util.function.LongSupplier;
  */
 final class SpareArrays {
 
-  /** The arrays take at most the store's size divided by this. */
-  static final int STORE_DIVISOR = 64;
+  /** The arrays take at most the size of the store's keys and values divided by this. */
+  static final int CONTENT_DIVISOR = 64;
 
   private static final int OVERHEAD_BYTES = 24;
 
-  private final LongSupplier storeBytes;
+  private final LongSupplier contentBytes;
   private final Map<Integer, ArrayDeque<byte[]>> byLength = new HashMap<>();
   private long sizeBytes;
 
-  SpareArrays(LongSupplier storeBytes) {
-    this.storeBytes = storeBytes;
+  SpareArrays(LongSupplier contentBytes) {
+    this.contentBytes = contentBytes;
   }
 
   long sizeBytes() {
@@ -43,7 +43,7 @@ final class SpareArrays {
   /** Keeps an array that no slot refers to any more. */
   void add(byte[] array) {
     long bytes = (long) OVERHEAD_BYTES + array.length;
-    if (sizeBytes + bytes > storeBytes.getAsLong() / STORE_DIVISOR) {
+    if (sizeBytes + bytes > contentBytes.getAsLong() / CONTENT_DIVISOR) {
       // Otherwise lengths that are no longer written would take up the space for good.
       if (sizeBytes > 0) {
         byLength.clear();

@@ -43,6 +43,9 @@ public final class Store {
   /** The rest of a key's share of the index. */
   private static final long UNCOUNTED_BYTES_PER_KEY = KeyIndex.BYTES_PER_KEY - COUNTED_INDEX_BYTES;
 
+  /** Too few distinct keys are shorter to matter for the heap. */
+  private static final long SHORT_KEY_BYTES = 3;
+
   /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
   private static final long EXPIRY_OVERHEAD_BYTES = 80;
 
@@ -66,7 +69,7 @@ public final class Store {
    */
   private final KeyIndex index = new KeyIndex();
 
-  private final SpareArrays spares = new SpareArrays(this::sizeBytes);
+  private final SpareArrays spares = new SpareArrays(this::contentBytes);
   private final ChangedKeys changes = new ChangedKeys();
 
   /** When values expire. Only the owner uses it. */
@@ -223,6 +226,11 @@ public final class Store {
     return sizeBytes + receipts.sizeBytes();
   }
 
+  /** The size of the entries without their fixed overhead. */
+  private long contentBytes() {
+    return sizeBytes - ENTRY_OVERHEAD_BYTES * (keys + tombstones);
+  }
+
   /**
    * The heap of the store, including what {@link #sizeBytes()} does not count, and what a snapshot
    * needs for each client slot. Only the owner may call this method.
@@ -242,10 +250,12 @@ public final class Store {
 
   /** The largest {@link #heapBytes} of a leader's store with these limits, and few tombstones. */
   public static long maxHeapBytes(long limitBytes, int clientSlots) {
+    // More keys add more to the index than they take from the spare arrays.
+    long maxKeys = limitBytes / (ENTRY_OVERHEAD_BYTES + SHORT_KEY_BYTES);
     return limitBytes
         + ReceiptReserve.bytesFor(limitBytes)
-        + limitBytes / SpareArrays.STORE_DIVISOR
-        + UNCOUNTED_BYTES_PER_KEY * (limitBytes / ENTRY_OVERHEAD_BYTES)
+        + maxKeys * SHORT_KEY_BYTES / SpareArrays.CONTENT_DIVISOR
+        + maxKeys * UNCOUNTED_BYTES_PER_KEY
         + ClientSlots.heapBytes(clientSlots);
   }
 
