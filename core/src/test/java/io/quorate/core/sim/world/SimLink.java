@@ -12,6 +12,7 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Append;
+import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.LeaderHeartbeat;
@@ -161,8 +162,15 @@ public final class SimLink {
   boolean certainlyKeepsUp() {
     CaughtUp latest = caughtUp;
     return latest != null
+        && !hasReportedStallingDisk()
         && owner.nowNanos() - latest.atNanos() < Plan.LINK_TIMEOUT_NANOS / 2
         && owner.leader().lastVersion() - latest.version() < world.plan.limits().windowVersions();
+  }
+
+  /** Such a follower lags, even if it has every write. */
+  private boolean hasReportedStallingDisk() {
+    return lastHeartbeatReply instanceof HeartbeatReply reply
+        && reply.machine().diskSpeed() == DiskSpeed.STALLING;
   }
 
   void heartbeat(long number, Heartbeat message) {
@@ -376,6 +384,7 @@ public final class SimLink {
         message,
         (node, respond) -> {
           target.monitor().observeSkipped(message);
+          target.monitor().onAppend(message);
           Disk disk = node.state().disk();
           if (!disk.isFull() && disk.freeBytes() <= Mutation.sizeBytes(message.mutations())) {
             world.events.record(SimEvent.APPEND_FOUND_LOG_BUSY);
