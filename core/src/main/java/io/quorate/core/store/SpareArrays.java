@@ -31,6 +31,9 @@ final class SpareArrays {
 
   /** An array with arbitrary content. */
   byte[] take(int length) {
+    if (sizeBytes > 0 && sizeBytes > limitBytes()) {
+      clear(); // values were deleted, and new keys may need the heap for their index
+    }
     ArrayDeque<byte[]> spares = sizeBytes == 0 ? null : byLength.get(length);
     byte[] spare = spares == null ? null : spares.pollLast();
     if (spare == null) {
@@ -43,15 +46,23 @@ final class SpareArrays {
   /** Keeps an array that no slot refers to any more. */
   void add(byte[] array) {
     long bytes = (long) OVERHEAD_BYTES + array.length;
-    if (sizeBytes + bytes > contentBytes.getAsLong() / CONTENT_DIVISOR) {
+    if (sizeBytes + bytes > limitBytes()) {
       // Otherwise lengths that are no longer written would take up the space for good.
       if (sizeBytes > 0) {
-        byLength.clear();
-        sizeBytes = 0;
+        clear();
       }
     } else {
       byLength.computeIfAbsent(array.length, first -> new ArrayDeque<>()).addLast(array);
       sizeBytes += bytes;
     }
+  }
+
+  private long limitBytes() {
+    return contentBytes.getAsLong() / CONTENT_DIVISOR;
+  }
+
+  private void clear() {
+    byLength.clear();
+    sizeBytes = 0;
   }
 }

@@ -43,7 +43,7 @@ public final class Store {
   /** The rest of a key's share of the index. */
   private static final long UNCOUNTED_BYTES_PER_KEY = KeyIndex.BYTES_PER_KEY - COUNTED_INDEX_BYTES;
 
-  /** Too few distinct keys are shorter to matter for the heap. */
+  /** There are too few shorter keys to affect the heap. */
   private static final long SHORT_KEY_BYTES = 3;
 
   /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
