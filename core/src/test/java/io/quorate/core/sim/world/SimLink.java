@@ -162,14 +162,17 @@ public final class SimLink {
   boolean certainlyKeepsUp() {
     CaughtUp latest = caughtUp;
     return latest != null
-        && !hasReportedStallingDisk()
+        && !hasStallingDisk()
         && owner.nowNanos() - latest.atNanos() < Plan.LINK_TIMEOUT_NANOS / 2
         && owner.leader().lastVersion() - latest.version() < world.plan.limits().windowVersions();
   }
 
-  /** Such a follower lags, even if it has every write. */
-  private boolean hasReportedStallingDisk() {
-    return lastHeartbeatReply instanceof HeartbeatReply reply
+  /** Such a follower lags, even if it has every write. The report alone is no proof. */
+  private boolean hasStallingDisk() {
+    SimDisk disk = target.disk();
+    return disk != null
+        && disk.wasSlow()
+        && lastHeartbeatReply instanceof HeartbeatReply reply
         && reply.machine().diskSpeed() == DiskSpeed.STALLING;
   }
 
