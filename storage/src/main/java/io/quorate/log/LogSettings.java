@@ -46,8 +46,8 @@ public record LogSettings(
   }
 
   /**
-   * With less space than this in a segment, an append may have to wait for the next one. Beside the
-   * reserve, as much again allows for headers and for the key of the append's last value.
+   * With less space than this in a segment, an append may have to wait for the next one. The
+   * reserve counts twice, to allow for headers and for the key of the append's last value.
    */
   long appendSpaceBytes() {
     return appendBytes + 2 * reserveBytes();
