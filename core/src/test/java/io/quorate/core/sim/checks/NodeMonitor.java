@@ -20,10 +20,8 @@ import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,13 +66,10 @@ public final class NodeMonitor {
   long missedThrough;
 
   /**
-   * The writes that arrived both in an append and in a snapshot of every write. Such a write may
-   * fill the history twice for a while.
+   * What snapshots of every write have sent again. Such a write may fill the history twice for a
+   * while.
    */
   long resentBytes;
-
-  /** The writes that this process has got in snapshots of every write, but not in an append. */
-  private final Set<Revision> onlyInSnapshots = new HashSet<>();
 
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
@@ -108,7 +103,6 @@ public final class NodeMonitor {
     state = recovered;
     missedThrough = recovered.lastVersion();
     resentBytes = 0;
-    onlyInSnapshots.clear();
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
@@ -167,20 +161,7 @@ public final class NodeMonitor {
       return;
     }
     for (Mutation write : chunk.mutations()) {
-      if (state.applied().contains(write.version())) {
-        resentBytes += write.sizeBytes();
-      } else {
-        onlyInSnapshots.add(write.revision());
-      }
-    }
-  }
-
-  /** Records an append before it is received. */
-  public void onAppend(Append append) {
-    for (Mutation write : append.mutations()) {
-      if (onlyInSnapshots.remove(write.revision()) && !state.applied().contains(write.version())) {
-        resentBytes += write.sizeBytes();
-      }
+      resentBytes += state.applied().contains(write.version()) ? write.sizeBytes() : 0;
     }
   }
 

@@ -387,7 +387,6 @@ public final class SimLink {
         message,
         (node, respond) -> {
           target.monitor().observeSkipped(message);
-          target.monitor().onAppend(message);
           Disk disk = node.state().disk();
           if (!disk.isFull() && disk.freeBytes() <= Mutation.sizeBytes(message.mutations())) {
             world.events.record(SimEvent.APPEND_FOUND_LOG_BUSY);
