@@ -43,7 +43,7 @@ final class SlotTable {
     size--;
     set(number, get(size));
     set(size, null);
-    // One empty page stays, so that a key that comes and goes allocates none.
+    // One empty page stays, so that adding and removing one key allocates none.
     if (size <= (pages.size() - 2) * PAGE_SLOTS) {
       pages.remove(pages.size() - 1);
     }
