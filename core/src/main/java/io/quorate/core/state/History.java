@@ -4,7 +4,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * The newest writes that produced this node's state, in version order and without a gap. The size
@@ -21,7 +20,8 @@ import java.util.TreeMap;
  * </pre>
  *
  * A snapshot that contains every write adds them while it is still arriving, above the applied
- * version.
+ * version. Such a write may also be ahead, and stays there in case the snapshot is abandoned. It
+ * counts towards the limit once, and the writes ahead are at most the limit by themselves.
  */
 public final class History {
 
@@ -30,9 +30,6 @@ public final class History {
 
   /** However short memory is, the history keeps its limit divided by this. */
   private static final int MIN_SIZE_DIVISOR = 8;
-
-  /** The objects of a write that is ahead, beyond its {@link Mutation#sizeBytes}. */
-  private static final int AHEAD_OVERHEAD_BYTES = 120;
 
   /** Versions above {@code base} are of this epoch, until the next span begins. */
   private record Span(long epoch, long base) {}
@@ -43,8 +40,7 @@ public final class History {
   /** Oldest first. The first begins at or before the oldest version held, the others after it. */
   private final List<Span> spans = new ArrayList<>(List.of(new Span(0, 0)));
 
-  private final TreeMap<Long, Mutation> ahead = new TreeMap<>();
-  private long aheadBytes;
+  private final WritesAhead ahead = new WritesAhead();
 
   /** The argument of the latest {@link #shrinkTo}. */
   private long heapLimitBytes = Long.MAX_VALUE;
@@ -76,18 +72,19 @@ public final class History {
 
   /** The heap that the retained writes take. */
   public long heapBytes() {
-    return backlog.heapBytes() + aheadBytes + (long) AHEAD_OVERHEAD_BYTES * ahead.size();
+    return backlog.heapBytes() + ahead.heapBytes();
   }
 
   /** Drops the oldest writes until the rest fits into this much heap. The newest write stays. */
   public void shrinkTo(long maxHeapBytes) {
     heapLimitBytes = maxHeapBytes;
-    while (heapBytes() > maxHeapBytes && sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
+    while (heapBytes() > maxHeapBytes
+        && backlog.sizeBytes() + ahead.sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
       backlog.shrinkRings();
       long before = backlog.sizeBytes();
       backlog.trimTo(before - 1);
       if (backlog.sizeBytes() == before) {
-        if (ahead.isEmpty() || endOfOldestAhead() >= ahead.lastKey()) {
+        if (!ahead.hasSeveralWrites()) {
           return;
         }
         loseOldestAhead();
@@ -100,7 +97,11 @@ public final class History {
    * the newest write of the backlog and the newest write ahead are kept however large they are.
    */
   long sizeBytes() {
-    return backlog.sizeBytes() + aheadBytes;
+    return backlog.sizeBytes() + bytesOnlyAhead();
+  }
+
+  private long bytesOnlyAhead() {
+    return ahead.bytesAfter(backlog.last());
   }
 
   public long restarts() {
@@ -128,8 +129,8 @@ public final class History {
     }
     backlog.append(mutation, required);
     hadList |= mutation.attributes().listed();
-    if (aheadBytes > 0) {
-      backlog.trimTo(limitBytes - aheadBytes);
+    if (!ahead.isEmpty()) {
+      backlog.trimTo(limitBytes - bytesOnlyAhead());
     }
     while (spans.size() > 1 && spans.get(1).base() < backlog.first() - 1) {
       spans.remove(0);
@@ -156,34 +157,23 @@ public final class History {
     }
     hadList |= write.get(0).attributes().listed();
     for (Mutation mutation : write) {
-      ahead.put(mutation.version(), mutation);
-      aheadBytes += mutation.sizeBytes();
+      ahead.add(mutation);
     }
-    backlog.trimTo(limitBytes - aheadBytes);
-    while (sizeBytes() > limitBytes && endOfOldestAhead() < ahead.lastKey()) {
-      loseOldestAhead();
-    }
+    trimToLimit();
     advance(epoch, through);
   }
 
-  /** The version of the last mutation of the oldest write that is ahead. */
-  private long endOfOldestAhead() {
-    Mutation oldest = ahead.firstEntry().getValue();
-    return oldest.version() + oldest.attributes().mutationsAfter();
+  private void trimToLimit() {
+    backlog.trimTo(limitBytes - bytesOnlyAhead());
+    while (Math.max(sizeBytes(), ahead.sizeBytes()) > limitBytes && ahead.hasSeveralWrites()) {
+      loseOldestAhead();
+    }
   }
 
   private void loseOldestAhead() {
-    long end = endOfOldestAhead();
-    while (!ahead.isEmpty() && ahead.firstKey() <= end) {
-      dropAhead();
-    }
+    long end = ahead.endOfOldestWrite();
+    ahead.removeThrough(end);
     markGap(end);
-  }
-
-  private Mutation dropAhead() {
-    Mutation oldest = ahead.pollFirstEntry().getValue();
-    aheadBytes -= oldest.sizeBytes();
-    return oldest;
   }
 
   /** Records that this node will miss some writes through this version. */
@@ -204,8 +194,8 @@ public final class History {
     if (gapThrough > backlog.last()) {
       restart(newest().epoch(), Math.min(gapThrough, through));
     }
-    while (!ahead.isEmpty() && ahead.firstKey() <= through) {
-      append(dropAhead(), 0);
+    while (ahead.hasAnyThrough(through)) {
+      append(ahead.removeOldest(), 0);
     }
     skip(epoch, through);
     enteredEpoch = epoch;
@@ -237,13 +227,13 @@ public final class History {
         spans.remove(spans.size() - 1);
       }
       beginEnteredEpoch(version);
+      trimToLimit();
     }
   }
 
   /** Drops the writes that are ahead, because they no longer belong to the state. */
   void dropAllAhead() {
     ahead.clear();
-    aheadBytes = 0;
   }
 
   /** Drops everything through this version, and continues after it. */
@@ -252,9 +242,7 @@ public final class History {
     backlog.restart(version);
     spans.clear();
     spans.add(new Span(epoch, version));
-    while (!ahead.isEmpty() && ahead.firstKey() <= version) {
-      dropAhead();
-    }
+    ahead.removeThrough(version);
   }
 
   /** Whether every write above this version is retained. */
@@ -269,7 +257,7 @@ public final class History {
 
   /** A copy of the writes above this version that are ahead, in version order. */
   List<Mutation> aheadAfter(long version) {
-    return List.copyOf(ahead.tailMap(version, false).values());
+    return ahead.after(version);
   }
 
   /** Whether every write newer than this revision is retained, including future ones. */

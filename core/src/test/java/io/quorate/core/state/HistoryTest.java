@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HistoryTest {
 
@@ -188,6 +190,59 @@ final class HistoryTest {
     assertThat(history.sizeBytes()).isBetween(LIMIT_BYTES - 200L, (long) LIMIT_BYTES);
     assertThat(history.backlog().last()).isEqualTo(version - 1);
     assertThat(history.restarts()).isZero();
+  }
+
+  /** Writes 2 to 100 take more than half of the limit. */
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void writeFromBothASnapshotAndAnAppendCountsOnce(boolean snapshotFirst, boolean abandoned) {
+    history.advance(1, 0);
+    applied(1, 1, 1);
+    Runnable snapshot =
+        () -> LongStream.rangeClosed(2, 100).forEach(each -> history.append(put(1, each), 0));
+    Runnable appends = () -> LongStream.rangeClosed(3, 100).forEach(each -> applied(1, each, 1));
+
+    (snapshotFirst ? snapshot : appends).run();
+    assertThat(history.sizeBytes()).isGreaterThan(LIMIT_BYTES / 2);
+    (snapshotFirst ? appends : snapshot).run();
+    if (abandoned) {
+      history.truncateAfter(1);
+      applied(1, 2, 100);
+    } else {
+      history.advance(1, 100);
+    }
+
+    assertThat(history.reachesBackTo(Revision.NONE)).isTrue();
+    assertThat(revisionsAfter(Revision.NONE)).hasSize(100);
+    assertThat(history.sizeBytes()).isEqualTo(history.backlog().sizeBytes());
+  }
+
+  @Test
+  void earlyWritesThatASnapshotRepeatsAreBoundedToo() {
+    history.advance(1, 0);
+    LongStream.rangeClosed(1, 1_000).forEach(version -> history.append(put(1, version), 0));
+    LongStream.rangeClosed(2, 1_000).forEach(version -> applied(1, version, 0));
+
+    assertThat(history.aheadAfter(0).stream().mapToLong(Mutation::sizeBytes).sum())
+        .isBetween(LIMIT_BYTES - 200L, (long) LIMIT_BYTES);
+    history.advance(1, 1_000);
+    assertThat(history.restarts()).isZero();
+    assertThat(history.sizeBytes()).isBetween(LIMIT_BYTES - 200L, (long) LIMIT_BYTES);
+  }
+
+  /** The snapshot has smaller writes of another epoch under the versions that are ahead. */
+  @Test
+  void limitHoldsAfterASnapshotIsAbandoned() {
+    history.advance(1, 0);
+    LongStream.rangeClosed(1, 60).forEach(version -> applied(1, version, version));
+    LongStream.rangeClosed(61, 110).forEach(version -> history.append(put(2, version), 0));
+    history.applied(batch(62, 48), 1, 60);
+    assertThat(history.backlog().first()).isEqualTo(1);
+
+    history.truncateAfter(60);
+
+    assertThat(history.sizeBytes()).isBetween(LIMIT_BYTES - 200L, (long) LIMIT_BYTES);
+    assertThat(history.backlog().first()).isGreaterThan(1);
   }
 
   @Test

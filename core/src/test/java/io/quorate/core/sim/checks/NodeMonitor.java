@@ -65,12 +65,6 @@ public final class NodeMonitor {
    */
   long missedThrough;
 
-  /**
-   * What snapshots of every write have sent again. Such a write may fill the history twice for a
-   * while.
-   */
-  long resentBytes;
-
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
   /** The votes that this incarnation has cast, by candidate. */
@@ -102,7 +96,6 @@ public final class NodeMonitor {
   public void begin(NodeState recovered) {
     state = recovered;
     missedThrough = recovered.lastVersion();
-    resentBytes = 0;
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
@@ -158,10 +151,6 @@ public final class NodeMonitor {
     installs.onSnapshot(chunk.head());
     if (!chunk.head().everyWrite()) {
       onKeysReceived(chunk);
-      return;
-    }
-    for (Mutation write : chunk.mutations()) {
-      resentBytes += state.applied().contains(write.version()) ? write.sizeBytes() : 0;
     }
   }
 

@@ -55,8 +55,7 @@ public final class WatchCheck {
    */
   public static void lost(SimNode node, Revision after) {
     Revision beginning = node.node().state().history().beginning();
-    if (beginning.version() > node.monitor().missedThrough
-        && !exceedHistory(node.world(), node.monitor(), after)) {
+    if (beginning.version() > node.monitor().missedThrough && !exceedHistory(node.world(), after)) {
       throw new InvariantViolation(
           Invariant.WATCH_RESUMES,
           node + " has lost the writes from " + after + " to " + beginning);
@@ -110,17 +109,17 @@ public final class WatchCheck {
   /** Whether the voter may lack single writes above this version. */
   private static boolean lacks(SimWorld world, NodeMonitor voter, SnapshotHead head, long version) {
     return voter.missedThrough > version
-        || exceedHistory(world, voter, new Revision(head.leadership().epoch(), version));
+        || exceedHistory(world, new Revision(head.leadership().epoch(), version));
   }
 
   /**
    * A history keeps its newest write in order, even at the expense of later ones that are ahead.
    */
-  private static boolean exceedHistory(SimWorld world, NodeMonitor node, Revision after) {
+  private static boolean exceedHistory(SimWorld world, Revision after) {
     Collection<Ledger> ledgers = world.oracle.ledgers();
     long keptBytes = ledgers.stream().mapToLong(Ledger::largestWriteBytes).max().orElse(0);
     long newerBytes = ledgers.stream().mapToLong(ledger -> ledger.bytesAfter(after)).sum();
-    return node.resentBytes + keptBytes + newerBytes > world.plan.limits().backlogBytes();
+    return keptBytes + newerBytes > world.plan.limits().backlogBytes();
   }
 
   /** Checks a write that a node in the given leadership sends to a watch. */

@@ -57,8 +57,8 @@ final class FeedMutants {
             "a write applied out of order is not moved into the history",
             Invariant.WATCHED,
             "History.java",
-            "while (!ahead.isEmpty() && ahead.firstKey() <= through) {",
-            "while (!ahead.isEmpty() && ahead.firstKey() < through) {"),
+            "while (ahead.hasAnyThrough(through)) {",
+            "while (ahead.hasAnyThrough(through - 1)) {"),
         Mutant.of(
             "a voter with a gap sends keys instead of writes",
             Invariant.WATCH_RESUMES,
