@@ -21,7 +21,8 @@ import java.util.List;
  *
  * A snapshot that contains every write adds them while it is still arriving, above the applied
  * version. Such a write may also be ahead, and stays there in case the snapshot is abandoned. It
- * counts towards the limit once, and the writes ahead are at most the limit by themselves.
+ * counts towards the limit once. The limit also applies to the writes ahead alone, so the history
+ * takes at most twice the limit until the snapshot ends.
  */
 public final class History {
 
@@ -79,7 +80,11 @@ public final class History {
   public void shrinkTo(long maxHeapBytes) {
     heapLimitBytes = maxHeapBytes;
     while (heapBytes() > maxHeapBytes
-        && backlog.sizeBytes() + ahead.sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
+        && ahead.hasSeveralWrites()
+        && ahead.endOfOldestWrite() <= backlog.last()) {
+      loseOldestAhead(); // the arriving snapshot has delivered it too
+    }
+    while (heapBytes() > maxHeapBytes && sizeBytes() > limitBytes / MIN_SIZE_DIVISOR) {
       backlog.shrinkRings();
       long before = backlog.sizeBytes();
       backlog.trimTo(before - 1);
@@ -93,8 +98,9 @@ public final class History {
   }
 
   /**
-   * The size of all retained writes, including those ahead of a gap. At most the limit, except that
-   * the newest write of the backlog and the newest write ahead are kept however large they are.
+   * The size of the retained writes, each counted once, also those ahead of a gap. At most the
+   * limit, except that the newest write of the backlog and the newest write ahead are kept however
+   * large they are.
    */
   long sizeBytes() {
     return backlog.sizeBytes() + bytesOnlyAhead();
@@ -148,7 +154,8 @@ public final class History {
    * @param through all versions through this one are applied now
    */
   void applied(List<Mutation> write, long epoch, long through) {
-    boolean next = write.get(0).version() == backlog.last() + 1;
+    long first = write.get(0).version();
+    boolean next = first == backlog.last() + 1 && first <= through;
     if (next && ahead.isEmpty() && gapThrough <= backlog.last()) {
       for (Mutation mutation : write) {
         append(mutation, 0);
@@ -191,7 +198,8 @@ public final class History {
 
   /** All versions through this one are applied, in this epoch. */
   void advance(long epoch, long through) {
-    if (gapThrough > backlog.last()) {
+    // A snapshot that is beyond the applied version continues where it is, and may close the gap.
+    if (gapThrough > backlog.last() && through >= backlog.last()) {
       restart(newest().epoch(), Math.min(gapThrough, through));
     }
     while (ahead.hasAnyThrough(through)) {
@@ -227,7 +235,7 @@ public final class History {
         spans.remove(spans.size() - 1);
       }
       beginEnteredEpoch(version);
-      trimToLimit();
+      trimToLimit(); // the writes ahead count again
     }
   }
 

@@ -16,6 +16,7 @@ final class WritesAhead {
   /** A version that {@link #bytesAfter} moves, so that it need not add up all mutations again. */
   private long cursor;
 
+  /** Invariant: the size of the mutations through {@link #cursor}. */
   private long bytesThroughCursor;
 
   boolean isEmpty() {
@@ -44,7 +45,7 @@ final class WritesAhead {
     return sizeBytes + (long) OVERHEAD_BYTES * byVersion.size();
   }
 
-  /** The size of the mutations above this version. */
+  /** The size of the mutations above this version. Fast if it is near that of the last call. */
   long bytesAfter(long version) {
     if (!hasAnyThrough(version)) {
       return sizeBytes;

@@ -246,6 +246,20 @@ final class HistoryTest {
   }
 
   @Test
+  void shrinkingFirstDropsTheWritesThatAreHeldTwice() {
+    history.advance(1, 0);
+    LongStream.rangeClosed(1, 100).forEach(version -> history.append(put(1, version), 0));
+    long once = history.heapBytes();
+    LongStream.rangeClosed(2, 100).forEach(version -> applied(1, version, 0));
+
+    history.shrinkTo(once + 1_000);
+    assertThat(history.heapBytes()).isLessThanOrEqualTo(once + 1_000);
+    history.advance(1, 100);
+
+    assertThat(revisionsAfter(Revision.NONE)).hasSize(100);
+  }
+
+  @Test
   void earlyBatchIsDroppedCompletely() {
     history.advance(1, 0);
     history.applied(batch(2, 40), 1, 0);
