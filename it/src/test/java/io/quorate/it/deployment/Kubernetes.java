@@ -70,6 +70,7 @@ final class Kubernetes implements AutoCloseable {
   Terminal terminal(Path directory) throws IOException {
     Installation quorate = new Installation(directory);
     quorate.set("MANIFESTS", MANIFESTS.toAbsolutePath().toString());
+    quorate.set("KUBECONFIG", System.getenv("KUBECONFIG"));
     Terminal terminal = new Terminal(quorate.script("exec bash"));
     terminal.type("unset \"${!QUORATE_@}\"; cp -R \"$MANIFESTS\" .");
     terminal.type("kubectl config view --flatten >kubeconfig && export KUBECONFIG=$PWD/kubeconfig");
