@@ -97,6 +97,7 @@ final class ReleasedApiTest {
     for (String line :
         printed
             .toString()
+            .replace('/', '.') // older versions of javap print some exceptions with slashes
             .replace("io.quorate.client.", "")
             .replace(" synchronized", "")
             .lines()
