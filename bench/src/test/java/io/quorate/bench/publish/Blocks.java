@@ -1,5 +1,6 @@
 package io.quorate.bench.publish;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Row;
@@ -29,7 +30,7 @@ final class Blocks {
     for (Section section : Section.values()) {
       blocks.put(section.name().toLowerCase(Locale.ROOT), section(run, section));
     }
-    blocks.put("run", conditions(run));
+    blocks.put("run", conditions(run) + supplement(run));
     blocks.put("warm-up", warmUps(run));
     return blocks;
   }
@@ -145,6 +146,26 @@ final class Blocks {
             + " s"
             + applicationRounds(run)
             + ". [bench.json](../bench/published/bench.json) has every round.\n");
+  }
+
+  private static String supplement(PublishedRun run) {
+    JsonNode second = run.supplement();
+    if (second.isMissingNode()) {
+      return "";
+    }
+    String otherTools =
+        second
+            .path("tools")
+            .propertyStream()
+            .filter(tool -> !tool.getValue().equals(run.field("tools").path(tool.getKey())))
+            .map(tool -> ", with " + tool.getKey() + " " + tool.getValue().asText())
+            .collect(Collectors.joining());
+    return "- That run skipped some rows for a missing tool. They are from `"
+        + second.path("command").asText()
+        + "` on the same commit and machine, "
+        + second.path("date").asText()
+        + otherTools
+        + ": [supplement.json](../bench/published/supplement.json).\n";
   }
 
   private static String applicationRounds(PublishedRun run) {

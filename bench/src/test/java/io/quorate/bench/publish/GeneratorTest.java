@@ -11,15 +11,10 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class GeneratorTest {
-  /** The published run is older than these rows. They enter a section with the next one. */
-  private static final List<Row> UNPUBLISHED =
-      List.of(Row.LARGE_FILL, Row.LARGE_RESTART, Row.LARGE_REFILL);
-
   private final ObjectNode json = SyntheticRun.json();
 
   @BeforeEach
@@ -32,8 +27,7 @@ final class GeneratorTest {
 
   @Test
   void everyRowIsInOneSection() {
-    assertThat(Stream.concat(Section.allRows().stream(), UNPUBLISHED.stream()))
-        .containsExactlyInAnyOrder(Row.values());
+    assertThat(Section.allRows()).containsExactlyInAnyOrder(Row.values());
   }
 
   @Test
@@ -121,6 +115,41 @@ final class GeneratorTest {
   void failedRowIsRefused() {
     json.withObject("/rows/0").put("verdict", "failed").putNull("median");
     assertRefused("ycsb-a is failed");
+  }
+
+  /** A second run, of only the first row. */
+  private ObjectNode supplement() {
+    ObjectNode second = json.deepCopy().put("command", "./quorate bench --only=ycsb-a");
+    second.putArray("rows").add(json.at("/rows/0").deepCopy());
+    second.putArray("warm_ups");
+    return second;
+  }
+
+  @Test
+  void skippedRowComesFromASupplementThatThePageNames() {
+    ObjectNode second = supplement();
+    second.withObject("/tools").put("etcd", "3.6.1");
+    json.withObject("/rows/0").put("verdict", "skipped").putNull("median").putNull("operands");
+    assertRefused("ycsb-a is skipped");
+
+    Map<String, String> page = Blocks.ofPage(new PublishedRun(json, second));
+
+    assertThat(page.get("applications")).contains("| YCSB A (half reads), 32 threads | 400/s |");
+    assertThat(page.get("run")).contains("`./quorate bench --only=ycsb-a`", "with etcd 3.6.1:");
+  }
+
+  @Test
+  void supplementCannotReplaceAMeasuredRow() {
+    assertThatThrownBy(() -> new PublishedRun(json, supplement()))
+        .hasMessageContaining("it did not skip ycsb-a");
+  }
+
+  @Test
+  void supplementOfAnotherCommitIsRefused() {
+    ObjectNode second = supplement().put("commit", "ba9876543210");
+
+    assertThatThrownBy(() -> new PublishedRun(json, second))
+        .hasMessageEndingWith("its supplement differs in commit");
   }
 
   @Test

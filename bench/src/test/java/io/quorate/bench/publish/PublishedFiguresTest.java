@@ -2,6 +2,7 @@ package io.quorate.bench.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.overload.OverloadRun;
 import io.quorate.bench.results.Row;
 import io.quorate.charts.json.Json;
@@ -23,6 +24,7 @@ final class PublishedFiguresTest {
   static final Path README = Path.of("../README.md");
 
   private static final Path RUN = Path.of("published/bench.json");
+  private static final Path SUPPLEMENT = Path.of("published/supplement.json");
   private static final Path CHART = Path.of("published/ratios.svg");
   private static final Path OVERLOAD_RUN = Path.of("published/overload.json");
   private static final Path OVERLOAD_CHART = Path.of("published/overload.svg");
@@ -30,7 +32,11 @@ final class PublishedFiguresTest {
   @Test
   void pageReadmeAndChartShowThePublishedRun() throws IOException {
     assertThat(RUN).as("the published run; see docs/measuring.md#publish-the-figures").exists();
-    PublishedRun run = new PublishedRun(Json.parse(Files.readAllBytes(RUN)));
+    JsonNode supplement =
+        Files.exists(SUPPLEMENT)
+            ? Json.parse(Files.readAllBytes(SUPPLEMENT))
+            : Json.MAPPER.missingNode();
+    PublishedRun run = new PublishedRun(Json.parse(Files.readAllBytes(RUN)), supplement);
     Map<Path, String> expected = new HashMap<>();
     Map<String, String> blocks = new HashMap<>(Blocks.ofPage(run));
     if (Files.exists(OVERLOAD_RUN)) {
