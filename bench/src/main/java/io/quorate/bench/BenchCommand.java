@@ -128,8 +128,8 @@ final class BenchCommand extends LoadCommand {
     int defaultRounds = quick ? Plan.QUICK_ROUNDS : fullRounds;
     int roundCount =
         rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
-    if (overload && (scaling || builds || rounds != null)) {
-      throw CommandException.badUsage("--overload takes no --scaling, --against or --rounds");
+    if (overload && (scaling || builds)) {
+      throw CommandException.badUsage("--overload takes no --scaling or --against");
     }
     Set<Row> requested = only == null || overload ? EnumSet.allOf(Row.class) : rows(only);
     Set<Scenario> scenarios =
@@ -237,6 +237,7 @@ final class BenchCommand extends LoadCommand {
             commit,
             Machine.here(),
             etcd,
+            bench.plan().rounds(),
             bench.plan().overloadStep().toSeconds(),
             measured.curves(),
             measured.problems());

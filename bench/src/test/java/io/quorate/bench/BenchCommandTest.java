@@ -52,7 +52,7 @@ final class BenchCommandTest {
         "--only get,,put-bare",
         "--only get --scaling",
         "--scaling --rounds 3",
-        "--overload --rounds 3",
+        "--overload --against server.jar",
         "--overload --scaling",
         "--only get --overload",
         "--scaling --against server.jar",

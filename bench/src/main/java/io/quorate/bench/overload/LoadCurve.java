@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one system served in one scenario. Rates are confirmed writes per second.
+ * What one system served in one round of a scenario. Rates are confirmed writes per second.
  *
  * @param scenario its title
  * @param capacity the rate in a closed loop, of which the offered rates are multiples

@@ -54,19 +54,43 @@ public final class Overload {
       bench.printProgress(Tool.ETCD.missing());
       stores = List.of(Store.QUORATE);
     }
-    for (Scenario scenario : scenarios) {
-      for (Store store : stores) {
-        if (bench.context().stop().isRequested()) {
-          return;
-        }
-        String name = store.title() + ", " + scenario.title();
-        bench.printProgress(name);
-        try {
-          curves.add(measure(scenario, store));
-        } catch (CommandException failure) {
-          problems.add(name + ": " + failure.line());
+    for (int round = 1; round <= bench.plan().rounds(); round++) {
+      for (Scenario scenario : scenarios) {
+        for (Store store : stores) {
+          if (bench.context().stop().isRequested()) {
+            return;
+          }
+          measureRound(scenario, store, round);
         }
       }
+    }
+  }
+
+  private void measureRound(Scenario scenario, Store store, int round) {
+    String name = store.title() + ", " + scenario.title();
+    bench.printRound(name, round);
+    try {
+      if (round == 1 && scenario.isLimitedByCpu()) {
+        warmUpClients(scenario, store);
+      }
+      curves.add(measure(scenario, store));
+    } catch (CommandException failure) {
+      problems.add(name + ", round " + round + ": " + failure.line());
+    }
+  }
+
+  /**
+   * The clients share the cores with the servers, so compiling their code for new connections would
+   * lower the first step. These servers are discarded: the measured ones still get their first
+   * burst of connections during that step.
+   */
+  private void warmUpClients(Scenario scenario, Store store) throws CommandException {
+    try (ScratchDirectory data = bench.dataDirectory();
+        SharedUplink uplink = new SharedUplink();
+        LimitedCluster cluster = LimitedCluster.start(bench, store, scenario, data.path(), uplink);
+        RetryingClients writers = cluster.writers(scenario.valueBytes())) {
+      writers.keepBusy(scenario.maxClients());
+      bench.pause(bench.plan().turn());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.bench.overload;
 
+import io.quorate.bench.tools.Samples;
 import io.quorate.charts.draw.Curve;
 import io.quorate.charts.draw.CurvePanel;
 import io.quorate.charts.draw.Picture;
@@ -35,7 +36,7 @@ public final class OverloadPicture {
     List<String> systems = run.curves().stream().map(LoadCurve::system).distinct().toList();
     Map<String, List<Curve>> byScenario = new LinkedHashMap<>();
     Map<String, Curve> legend = new LinkedHashMap<>();
-    for (LoadCurve measured : run.curves()) {
+    for (CurveRounds measured : CurveRounds.of(run)) {
       Curve curve = curve(measured, systems.indexOf(measured.system()));
       byScenario.computeIfAbsent(measured.scenario(), first -> new ArrayList<>()).add(curve);
       legend.putIfAbsent(measured.system(), curve);
@@ -56,7 +57,8 @@ public final class OverloadPicture {
             "Confirmed writes per second of three servers with disks. Each system is offered"
                 + " multiples of its own capacity, for "
                 + run.stepSeconds()
-                + " s each. A line that stays level means that the excess costs no throughput."),
+                + " s each. A line that stays level means that the excess costs no throughput."
+                + " Points are the medians of the rounds, and bars their range."),
         panels,
         CurvePanel.legend(List.copyOf(legend.values())),
         FRAME_HEIGHT + PANEL_HEIGHT * byScenario.size());
@@ -69,10 +71,13 @@ public final class OverloadPicture {
     return axis;
   }
 
-  private static Curve curve(LoadCurve measured, int index) {
-    return Curve.solid(
-        measured.system(),
-        index,
-        measured.steps().stream().map(step -> Curve.Dot.of(step.factor(), step.served())).toList());
+  private static Curve curve(CurveRounds measured, int index) {
+    List<Curve.Dot> dots = new ArrayList<>();
+    for (int step = 0; step < Overload.FACTORS.size(); step++) {
+      Samples served = measured.served(step);
+      Curve.Spread range = new Curve.Spread(served.min(), served.max(), Curve.Spread.Kind.ROUNDS);
+      dots.add(new Curve.Dot(Overload.FACTORS.get(step), served.median(), range, false));
+    }
+    return Curve.solid(measured.system(), index, dots);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.bench.overload;
 
 import io.quorate.bench.results.TableText;
 import io.quorate.bench.results.Verdict;
+import io.quorate.bench.tools.Samples;
 import io.quorate.command.table.Table;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,9 +15,9 @@ public final class OverloadReport {
 
   private OverloadReport() {}
 
-  /** Whether the run has a curve of each system in each scenario. */
+  /** Whether every round has a curve of each system in each scenario. */
   public static boolean isComplete(OverloadRun run) {
-    return run.curves().size() == Scenario.values().length * Store.values().length;
+    return run.curves().size() == run.rounds() * Scenario.values().length * Store.values().length;
   }
 
   public static String markdown(OverloadRun run) {
@@ -24,52 +25,68 @@ public final class OverloadReport {
         run.problems().stream()
             .map(problem -> "- Failed: " + problem + "\n")
             .collect(Collectors.joining());
-    return rates(run.curves()) + "\n" + recovery(run.curves()) + "\n" + conditions(run) + problems;
+    List<CurveRounds> rows = CurveRounds.of(run);
+    return rates(rows) + "\n" + recovery(rows) + "\n" + conditions(run) + problems;
   }
 
-  private static Table<LoadCurve> table(List<LoadCurve> curves) {
-    return new Table<>(curves)
-        .column("limit", LoadCurve::scenario)
-        .column("system", LoadCurve::system);
+  private static Table<CurveRounds> table(List<CurveRounds> rows) {
+    return new Table<>(rows)
+        .column("limit", CurveRounds::scenario)
+        .column("system", CurveRounds::system);
   }
 
-  private static String rates(List<LoadCurve> curves) {
-    Table<LoadCurve> table = table(curves).column("capacity", curve -> rate(curve.capacity()));
+  private static String rates(List<CurveRounds> rows) {
+    Table<CurveRounds> table =
+        table(rows).column("capacity", row -> rate(row.samples(LoadCurve::capacity)));
     for (int at = 0; at < Overload.FACTORS.size(); at++) {
       int step = at;
       table =
           table.column(
-              "served at " + Overload.FACTORS.get(step) + " ×",
-              curve -> rate(curve.steps().get(step).served()));
+              "served at " + Overload.FACTORS.get(step) + " ×", row -> rate(row.served(step)));
     }
     return TableText.markdown(
         table
-            .column("lowest share of the peak", curve -> TableText.number(curve.lowestShare()))
-            .column("above " + TARGET_SHARE, curve -> verdict(curve).label()));
+            .column("lowest share of the peak, by round", OverloadReport::shares)
+            .column("all above " + TARGET_SHARE, row -> verdict(row).label()));
   }
 
-  private static Verdict verdict(LoadCurve curve) {
-    if (!curve.system().equals(Store.QUORATE.title())) {
+  private static String shares(CurveRounds row) {
+    return row.samples(LoadCurve::lowestShare).values().stream()
+        .map(TableText::number)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static Verdict verdict(CurveRounds row) {
+    if (!row.system().equals(Store.QUORATE.title())) {
       return Verdict.REPORTED;
     }
-    return curve.lowestShare() > TARGET_SHARE ? Verdict.MET : Verdict.NOT_MET;
+    return row.samples(LoadCurve::lowestShare).min() > TARGET_SHARE ? Verdict.MET : Verdict.NOT_MET;
   }
 
-  private static String recovery(List<LoadCurve> curves) {
+  private static String recovery(List<CurveRounds> rows) {
     return TableText.markdown(
-        table(curves)
-            .column("latency before", curve -> millis(curve.beforeMillis()))
-            .column("5 s after", curve -> bound(curve) + millis(curve.afterMillis()))
-            .column(
-                "after / before",
-                curve ->
-                    bound(curve) + TableText.number(curve.afterMillis() / curve.beforeMillis()))
-            .column("leader", curve -> curve.leaderStayed() ? "stayed" : "changed"));
+        table(rows)
+            .column("latency before", row -> millis(row.samples(LoadCurve::beforeMillis)))
+            .column("5 s after", row -> bound(row) + millis(row.samples(LoadCurve::afterMillis)))
+            .column("after / before", row -> bound(row) + slowdown(row))
+            .column("leader", OverloadReport::leader));
   }
 
-  /** Marks the figures of a system that had not recovered when the measurement ended. */
-  private static String bound(LoadCurve curve) {
-    return curve.afterMillis() >= (double) Overload.PROBE_LIMIT.toMillis() ? "at least " : "";
+  private static String slowdown(CurveRounds row) {
+    return TableText.number(
+        row.samples(curve -> curve.afterMillis() / curve.beforeMillis()).median());
+  }
+
+  /** Marks a median that depends on a round in which the system had not recovered at the end. */
+  private static String bound(CurveRounds row) {
+    long unrecovered =
+        row.count(curve -> curve.afterMillis() >= (double) Overload.PROBE_LIMIT.toMillis());
+    return 2 * unrecovered >= row.curves().size() ? "at least " : "";
+  }
+
+  private static String leader(CurveRounds row) {
+    long changes = row.count(curve -> !curve.leaderStayed());
+    return changes == 0 ? "stayed" : "changed in " + changes + " of " + row.curves().size();
   }
 
   private static String conditions(OverloadRun run) {
@@ -79,20 +96,20 @@ public final class OverloadReport {
         + run.commit()
         + "`, "
         + run.date()
-        + ". Each rate was offered once, for "
+        + ". Each rate was offered for "
         + run.stepSeconds()
-        + " s.\n- Machine: "
+        + " s per round. Rates and latencies are the medians of the rounds.\n- Machine: "
         + run.machine().described()
         + ". etcd: "
         + run.etcd()
         + ".\n";
   }
 
-  private static String rate(double perSecond) {
-    return TableText.number(perSecond) + "/s";
+  private static String rate(Samples perSecond) {
+    return TableText.number(perSecond.median()) + "/s";
   }
 
-  private static String millis(double millis) {
-    return TableText.number(millis) + " ms";
+  private static String millis(Samples millis) {
+    return TableText.number(millis.median()) + " ms";
   }
 }

@@ -7,12 +7,16 @@ import io.quorate.bench.results.Versions;
 import io.quorate.bench.tools.Plan;
 import java.nio.charset.StandardCharsets;
 
-/** An {@code overload.json} that may be published: every curve, in full steps, on one commit. */
+/**
+ * An {@code overload.json} that may be published: every curve, in enough rounds of full steps, on
+ * one commit.
+ */
 record PublishedOverload(OverloadRun run) {
   static final String BLOCK = "overload";
 
   PublishedOverload {
     require(Versions.isCleanCommit(run.commit()), "its commit is '" + run.commit() + "'");
+    require(run.rounds() >= PublishedRun.MIN_ROUNDS, "it has too few rounds");
     require(OverloadReport.isComplete(run), "a curve is missing");
     require(run.stepSeconds() >= Plan.full(1).overloadStep().toSeconds(), "it used --quick");
   }

@@ -16,24 +16,57 @@ import org.junit.jupiter.api.Test;
 
 final class PublishedOverloadTest {
   private static final String COMMIT = "0123456789ab";
+  private static final int ROUNDS = 3;
 
   @Test
   void shareIsOfThePeakEvenIfThatExceedsTheCapacity() {
     assertThat(new PublishedOverload(run(COMMIT, 20, curves(150))).block())
         .contains(
-            "| uplink | Quorate | 100/s | 100/s | 200/s | 150/s | 0.750 | not met |",
-            "| uplink | etcd | 100/s | 100/s | 100/s | 10.0/s | 0.100 | reported |",
+            "| uplink | Quorate | 100/s | 100/s | 200/s | 150/s | 0.750, 0.750, 0.750 | not met |",
+            "| uplink | etcd | 100/s | 100/s | 100/s | 10.0/s | 0.100, 0.100, 0.100 | reported |",
             "| uplink | Quorate | 2.00 ms | 3.00 ms | 1.50 | stayed |",
-            "| uplink | etcd | 2.00 ms | 3.00 ms | 1.50 | changed |",
+            "| uplink | etcd | 2.00 ms | 3.00 ms | 1.50 | changed in 3 of 3 |",
             "commit `0123456789ab`");
   }
 
   @Test
-  void levelCurveMeetsTheTarget() {
-    List<LoadCurve> curves = curves(150);
-    curves.set(0, curve("cpu-small", "Quorate", 95, 81));
+  void curveThatIsLevelInEveryRoundMeetsTheTarget() {
+    String block =
+        blockWithFirstRow(
+            curve("cpu-small", "Quorate", 95, 81),
+            curve("cpu-small", "Quorate", 90, 99),
+            curve("cpu-small", "Quorate", 99, 85));
 
-    assertThat(new PublishedOverload(run(COMMIT, 20, curves)).block()).contains("| 0.810 | met |");
+    assertThat(block).contains("| 95.0/s | 85.0/s | 0.810, 0.900, 0.850 | met |");
+  }
+
+  @Test
+  void oneLowRoundMissesTheTargetWhateverTheMedian() {
+    String block =
+        blockWithFirstRow(
+            curve("cpu-small", "Quorate", 95, 95),
+            curve("cpu-small", "Quorate", 78, 95),
+            curve("cpu-small", "Quorate", 95, 95));
+
+    assertThat(block).contains("| 95.0/s | 95.0/s | 0.950, 0.780, 0.950 | not met |");
+  }
+
+  @Test
+  void changeOfTheLeaderInOneRoundIsShown() {
+    LoadCurve usual = curve("cpu-small", "Quorate", 95, 95);
+
+    assertThat(blockWithFirstRow(usual, endedWith(usual, 3, false), usual))
+        .contains("| cpu-small | Quorate | 2.00 ms | 3.00 ms | 1.50 | changed in 1 of 3 |");
+  }
+
+  @Test
+  void medianLatencyIsALowerBoundIfMostRoundsDidNotRecover() {
+    LoadCurve usual = curve("cpu-small", "Quorate", 95, 95);
+    LoadCurve stalled = endedWith(usual, 20_000, true);
+
+    assertThat(blockWithFirstRow(stalled, usual, stalled))
+        .contains("| 2.00 ms | at least 20,000 ms | at least 10,000 |");
+    assertThat(blockWithFirstRow(stalled, usual, usual)).doesNotContain("at least");
   }
 
   @Test
@@ -52,17 +85,34 @@ final class PublishedOverloadTest {
         .hasMessageContaining("its commit is");
     assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 8, curves(1))))
         .hasMessageEndingWith("it used --quick");
-    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 20, curves(1).subList(0, 7))))
+    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 20, curves(1).subList(0, 23))))
         .hasMessageEndingWith("a curve is missing");
+    assertThatThrownBy(() -> new PublishedOverload(run(COMMIT, 2, 20, curves(1).subList(0, 16))))
+        .hasMessageEndingWith("it has too few rounds");
+  }
+
+  /** The block of a run in which these are the rounds of Quorate in the first scenario. */
+  private static String blockWithFirstRow(LoadCurve... rounds) {
+    List<LoadCurve> curves = curves(150);
+    for (int round = 0; round < ROUNDS; round++) {
+      curves.set(round * curves.size() / ROUNDS, rounds[round]);
+    }
+    return new PublishedOverload(run(COMMIT, 20, curves)).block();
   }
 
   private static OverloadRun run(String commit, long stepSeconds, List<LoadCurve> curves) {
+    return run(commit, ROUNDS, stepSeconds, curves);
+  }
+
+  private static OverloadRun run(
+      String commit, int rounds, long stepSeconds, List<LoadCurve> curves) {
     return new OverloadRun(
         "./quorate bench --overload",
         "2026-11-22T20:00:00Z",
         commit,
         new Machine(2, "Linux 6.1", "a processor", "a virtual machine 17"),
         "3.6.0",
+        rounds,
         stepSeconds,
         curves,
         List.of());
@@ -70,11 +120,24 @@ final class PublishedOverloadTest {
 
   private static List<LoadCurve> curves(double quorateAtTen) {
     List<LoadCurve> curves = new ArrayList<>();
-    for (Scenario scenario : Scenario.values()) {
-      curves.add(curve(scenario.id(), "Quorate", 200, quorateAtTen));
-      curves.add(curve(scenario.id(), "etcd", 100, 10));
+    for (int round = 0; round < ROUNDS; round++) {
+      for (Scenario scenario : Scenario.values()) {
+        curves.add(curve(scenario.id(), "Quorate", 200, quorateAtTen));
+        curves.add(curve(scenario.id(), "etcd", 100, 10));
+      }
     }
     return curves;
+  }
+
+  private static LoadCurve endedWith(LoadCurve curve, double afterMillis, boolean leaderStayed) {
+    return new LoadCurve(
+        curve.scenario(),
+        curve.system(),
+        curve.capacity(),
+        curve.steps(),
+        curve.beforeMillis(),
+        afterMillis,
+        leaderStayed);
   }
 
   private static LoadCurve curve(String scenario, String system, double atTwo, double atTen) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * second run of that commit on the same machine.
  */
 final class PublishedRun {
-  private static final int MIN_ROUNDS = 3;
+  static final int MIN_ROUNDS = 3;
 
   private final JsonNode json;
   private final JsonNode supplement;
