@@ -218,7 +218,7 @@ public final class History {
 
   private void skip(long epoch, long version) {
     if (version - backlog.last() > MAX_SKIPPED) {
-      restart(epoch, version);
+      restartBacklog(epoch, version); // the writes ahead stay, in case a snapshot is abandoned
     } else {
       backlog.skipTo(version);
     }
@@ -227,7 +227,8 @@ public final class History {
   /** Removes the writes above this version, which came from an abandoned snapshot. */
   void truncateAfter(long version) {
     if (version < backlog.first() - 1) {
-      restart(revisionAt(version).epoch(), version);
+      // The span of this version may be gone, and the oldest one left be of the snapshot's epoch.
+      restart(Math.min(revisionAt(version).epoch(), enteredEpoch), version);
       beginEnteredEpoch(version);
     } else if (version < backlog.last()) {
       backlog.truncateAfter(version);
@@ -246,11 +247,15 @@ public final class History {
 
   /** Drops everything through this version, and continues after it. */
   public void restart(long epoch, long version) {
+    restartBacklog(epoch, version);
+    ahead.removeThrough(version);
+  }
+
+  private void restartBacklog(long epoch, long version) {
     restarts++;
     backlog.restart(version);
     spans.clear();
     spans.add(new Span(epoch, version));
-    ahead.removeThrough(version);
   }
 
   /** Whether every write above this version is retained. */

@@ -137,6 +137,7 @@ public final class NodeState {
       }
     }
     history.restart(epochState.leadership().epoch(), applied.through());
+    history.advance(epochState.leadership().epoch(), applied.through());
     if (!epochState.isAbandoned()) {
       history.markGap(lastVersion);
     }
