@@ -29,6 +29,11 @@ public record LoadCurve(
    */
   public record Step(int factor, double served, Map<String, Long> failures) {}
 
+  /** Whether no write was confirmed after the overload, for as long as the probe waited. */
+  boolean isStalled() {
+    return afterMillis >= (double) Overload.PROBE_LIMIT.toMillis();
+  }
+
   double peak() {
     return steps.stream().mapToDouble(Step::served).reduce(capacity, Math::max);
   }

@@ -91,7 +91,9 @@ public final class Overload {
         RetryingClients writers = cluster.writers(scenario.valueBytes())) {
       writers.keepBusy(scenario.maxClients());
       bench.pause(bench.plan().turn());
+      stopAndAwait(writers);
     }
+    bench.pause(RECOVERY); // the disk finishes its work for the discarded servers
   }
 
   private LoadCurve measure(Scenario scenario, Store store) throws CommandException {

@@ -26,7 +26,7 @@ public final class OverloadReport {
             .map(problem -> "- Failed: " + problem + "\n")
             .collect(Collectors.joining());
     List<CurveRounds> rows = CurveRounds.of(run);
-    return rates(rows) + "\n" + recovery(rows) + "\n" + conditions(run) + problems;
+    return rates(rows, run.rounds()) + "\n" + recovery(rows) + "\n" + conditions(run) + problems;
   }
 
   private static Table<CurveRounds> table(List<CurveRounds> rows) {
@@ -35,7 +35,7 @@ public final class OverloadReport {
         .column("system", CurveRounds::system);
   }
 
-  private static String rates(List<CurveRounds> rows) {
+  private static String rates(List<CurveRounds> rows, int rounds) {
     Table<CurveRounds> table =
         table(rows).column("capacity", row -> rate(row.samples(LoadCurve::capacity)));
     for (int at = 0; at < Overload.FACTORS.size(); at++) {
@@ -47,7 +47,7 @@ public final class OverloadReport {
     return TableText.markdown(
         table
             .column("lowest share of the peak, by round", OverloadReport::shares)
-            .column("all above " + TARGET_SHARE, row -> verdict(row).label()));
+            .column("all above " + TARGET_SHARE, row -> verdict(row, rounds).label()));
   }
 
   private static String shares(CurveRounds row) {
@@ -56,7 +56,10 @@ public final class OverloadReport {
         .collect(Collectors.joining(", "));
   }
 
-  private static Verdict verdict(CurveRounds row) {
+  private static Verdict verdict(CurveRounds row, int rounds) {
+    if (row.curves().size() < rounds) {
+      return Verdict.FAILED;
+    }
     if (!row.system().equals(Store.QUORATE.title())) {
       return Verdict.REPORTED;
     }
@@ -69,6 +72,7 @@ public final class OverloadReport {
             .column("latency before", row -> millis(row.samples(LoadCurve::beforeMillis)))
             .column("5 s after", row -> bound(row) + millis(row.samples(LoadCurve::afterMillis)))
             .column("after / before", row -> bound(row) + slowdown(row))
+            .column("recovered", OverloadReport::recovered)
             .column("leader", OverloadReport::leader));
   }
 
@@ -79,9 +83,11 @@ public final class OverloadReport {
 
   /** Marks a median that depends on a round in which the system had not recovered at the end. */
   private static String bound(CurveRounds row) {
-    long unrecovered =
-        row.count(curve -> curve.afterMillis() >= (double) Overload.PROBE_LIMIT.toMillis());
-    return 2 * unrecovered >= row.curves().size() ? "at least " : "";
+    return 2 * row.count(LoadCurve::isStalled) >= row.curves().size() ? "at least " : "";
+  }
+
+  private static String recovered(CurveRounds row) {
+    return "in " + row.count(curve -> !curve.isStalled()) + " of " + row.curves().size();
   }
 
   private static String leader(CurveRounds row) {
@@ -96,9 +102,11 @@ public final class OverloadReport {
         + run.commit()
         + "`, "
         + run.date()
+        + ". Rounds: "
+        + run.rounds()
         + ". Each rate was offered for "
         + run.stepSeconds()
-        + " s per round. Rates and latencies are the medians of the rounds.\n- Machine: "
+        + " s per round. Each rate, latency and ratio of latencies is the median of the rounds.\n- Machine: "
         + run.machine().described()
         + ". etcd: "
         + run.etcd()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.overload.LoadCurve;
+import io.quorate.bench.overload.OverloadReport;
 import io.quorate.bench.overload.OverloadRun;
 import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.results.Machine;
@@ -24,8 +25,8 @@ final class PublishedOverloadTest {
         .contains(
             "| uplink | Quorate | 100/s | 100/s | 200/s | 150/s | 0.750, 0.750, 0.750 | not met |",
             "| uplink | etcd | 100/s | 100/s | 100/s | 10.0/s | 0.100, 0.100, 0.100 | reported |",
-            "| uplink | Quorate | 2.00 ms | 3.00 ms | 1.50 | stayed |",
-            "| uplink | etcd | 2.00 ms | 3.00 ms | 1.50 | changed in 3 of 3 |",
+            "| uplink | Quorate | 2.00 ms | 3.00 ms | 1.50 | in 3 of 3 | stayed |",
+            "| uplink | etcd | 2.00 ms | 3.00 ms | 1.50 | in 3 of 3 | changed in 3 of 3 |",
             "commit `0123456789ab`");
   }
 
@@ -52,11 +53,20 @@ final class PublishedOverloadTest {
   }
 
   @Test
+  void rowWithoutAllItsRoundsIsNotMet() {
+    LoadCurve level = curve("cpu-small", "Quorate", 95, 95);
+
+    assertThat(OverloadReport.markdown(run(COMMIT, 20, List.of(level, level))))
+        .contains("| 0.950, 0.950 | failed |", "Rounds: 3.");
+  }
+
+  @Test
   void changeOfTheLeaderInOneRoundIsShown() {
     LoadCurve usual = curve("cpu-small", "Quorate", 95, 95);
 
     assertThat(blockWithFirstRow(usual, endedWith(usual, 3, false), usual))
-        .contains("| cpu-small | Quorate | 2.00 ms | 3.00 ms | 1.50 | changed in 1 of 3 |");
+        .contains(
+            "| cpu-small | Quorate | 2.00 ms | 3.00 ms | 1.50 | in 3 of 3 | changed in 1 of 3 |");
   }
 
   @Test
@@ -65,8 +75,10 @@ final class PublishedOverloadTest {
     LoadCurve stalled = endedWith(usual, 20_000, true);
 
     assertThat(blockWithFirstRow(stalled, usual, stalled))
-        .contains("| 2.00 ms | at least 20,000 ms | at least 10,000 |");
-    assertThat(blockWithFirstRow(stalled, usual, usual)).doesNotContain("at least");
+        .contains("| 2.00 ms | at least 20,000 ms | at least 10,000 | in 1 of 3 |");
+    assertThat(blockWithFirstRow(stalled, usual, usual))
+        .doesNotContain("at least")
+        .contains("| 1.50 | in 2 of 3 |");
   }
 
   @Test
