@@ -95,6 +95,10 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     return credentials.tls() != Credentials.Tls.OFF;
   }
 
+  ConnectionLimit connectionLimit() {
+    return connectionLimit;
+  }
+
   @Override
   protected void initChannel(Channel channel) {
     Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());

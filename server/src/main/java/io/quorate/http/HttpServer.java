@@ -20,6 +20,7 @@ import io.quorate.http.forward.ForwardQueues;
 import io.quorate.http.forward.Forwarding;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.request.CurrentRoutes;
+import io.quorate.http.wire.AcceptBatches;
 import io.quorate.http.wire.ConnectionEvictor;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.memory.MemoryUse;
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /** Serves a node's replica over HTTP/1.1. */
 public final class HttpServer {
 
-  private static final int ACCEPT_BACKLOG = 1024;
+  /** The operating system lowers this to its own limit. */
+  private static final int ACCEPT_BACKLOG = 65_535;
 
   /**
    * Minimum size of the receive buffer. Only a request that arrives in a single read can use the
@@ -146,6 +148,7 @@ public final class HttpServer {
             .group(loops)
             .channel(channelType)
             .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
+            .option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatches(pipeline.connectionLimit()))
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)

@@ -66,6 +66,11 @@ public final class ConnectionLimit {
     return false;
   }
 
+  /** How many more connections are within the limit; none while memory is short. */
+  int freeConnections() {
+    return fitsInMemory() ? clients.availablePermits() : 0;
+  }
+
   private boolean fitsInMemory() {
     return heap.fits(HEAP_BYTES) && (!usesTls.getAsBoolean() || offHeap.fits(TLS_BYTES));
   }

@@ -1,0 +1,55 @@
+package io.quorate.http.wire;
+
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
+
+/**
+ * Decides how many connections a listening channel accepts in one iteration of its event loop.
+ * Netty's epoll transport would accept one, whatever its {@code maxMessagesPerRead}. An iteration
+ * that serves thousands of connections takes a tenth of a second, so a new one would wait for
+ * seconds, even if it brings a renewal, a health check or a follower.
+ */
+public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator {
+  /**
+   * Applies at the connection limit. Each excess connection takes a file descriptor, and needs an
+   * iteration to show its first request before later ones evict it.
+   */
+  private static final int MIN_CONNECTIONS = 16;
+
+  /** Bounds the time for which the open connections and the timers wait. */
+  private static final int MAX_CONNECTIONS = 1024;
+
+  private final ConnectionLimit limit;
+
+  public AcceptBatches(ConnectionLimit limit) {
+    this.limit = limit;
+  }
+
+  @Override
+  public ExtendedHandle newHandle() {
+    return new Batch();
+  }
+
+  private final class Batch extends MaxMessageHandle {
+    private int remaining;
+
+    @Override
+    public void reset(ChannelConfig config) {
+      super.reset(config);
+      remaining = Math.min(Math.max(limit.freeConnections(), MIN_CONNECTIONS), MAX_CONNECTIONS);
+    }
+
+    /** Called after each accepted connection. The transport stops by itself when none waits. */
+    @Override
+    public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
+      return --remaining > 0;
+    }
+
+    /** A listening channel allocates no buffer. */
+    @Override
+    public int guess() {
+      return 0;
+    }
+  }
+}
