@@ -12,13 +12,16 @@ import io.netty.util.UncheckedBooleanSupplier;
  */
 public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator {
   /**
-   * Applies at the connection limit. Each excess connection takes a file descriptor, and needs an
-   * iteration to show its first request before later ones evict it.
+   * Applies at the connection limit. Each excess connection takes a file descriptor, and must be
+   * able to send its first request before later ones evict it.
    */
-  private static final int MIN_CONNECTIONS = 16;
+  private static final int EXCESS_BATCH = 16;
 
   /** Bounds the time for which the open connections and the timers wait. */
-  private static final int MAX_CONNECTIONS = 1024;
+  private static final int PLAINTEXT_BATCH = 1024;
+
+  /** The same, where each connection brings a handshake, which runs on the event loop. */
+  private static final int TLS_BATCH = 64;
 
   private final ConnectionLimit limit;
 
@@ -32,17 +35,22 @@ public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator 
   }
 
   private final class Batch extends MaxMessageHandle {
-    private int remaining;
+    private long accepted;
+    private long remaining;
 
     @Override
     public void reset(ChannelConfig config) {
       super.reset(config);
-      remaining = Math.min(Math.max(limit.freeConnections(), MIN_CONNECTIONS), MAX_CONNECTIONS);
+      // The limit does not know yet of connections that wait for another event loop.
+      long uncounted = Math.max(0, accepted - limit.counted());
+      int fitting = limit.freeConnections(limit.usesTls() ? TLS_BATCH : PLAINTEXT_BATCH);
+      remaining = Math.max(fitting, EXCESS_BATCH) - uncounted;
     }
 
     /** Called after each accepted connection. The transport stops by itself when none waits. */
     @Override
     public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
+      accepted++;
       return --remaining > 0;
     }
 

@@ -10,6 +10,7 @@ import io.quorate.memory.NodeMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class ConnectionLimit {
   private final BooleanSupplier usesTls;
   private final Semaphore operators = new Semaphore(MAX_OPERATORS);
   private final HttpCounts counts;
+  private final AtomicLong counted = new AtomicLong();
 
   /** The excess connections that may be closed to make room for others, in that order. */
   private final Deque<Channel> waiting = new ArrayDeque<>();
@@ -53,6 +55,7 @@ public final class ConnectionLimit {
 
   /** Counts a new connection, and returns whether it is within the limit. */
   public boolean accept(Channel channel) {
+    counted.incrementAndGet();
     counts.connections.incrementAndGet();
     channel.closeFuture().addListener(closed -> counts.connections.decrementAndGet());
     if (fitsInMemory() && acquireForClient(channel)) {
@@ -66,20 +69,38 @@ public final class ConnectionLimit {
     return false;
   }
 
-  /** How many more connections are within the limit; none while memory is short. */
-  int freeConnections() {
-    return fitsInMemory() ? clients.availablePermits() : 0;
+  /** How many connections were ever passed to {@link #accept}. */
+  long counted() {
+    return counted.get();
+  }
+
+  boolean usesTls() {
+    return usesTls.getAsBoolean();
+  }
+
+  /** How many of this many new connections would be within the limit, or at least half as many. */
+  int freeConnections(int wanted) {
+    int free = Math.min(wanted, clients.availablePermits());
+    while (free > 0 && !fitInMemory(free)) {
+      free /= 2;
+    }
+    return free;
   }
 
   private boolean fitsInMemory() {
-    return heap.fits(HEAP_BYTES) && (!usesTls.getAsBoolean() || offHeap.fits(TLS_BYTES));
+    return fitInMemory(1);
+  }
+
+  private boolean fitInMemory(int connections) {
+    return heap.fits(connections * HEAP_BYTES)
+        && (!usesTls() || offHeap.fits(connections * TLS_BYTES));
   }
 
   private boolean acquireForClient(Channel channel) {
     if (!acquire(clients, channel)) {
       return false;
     }
-    long tlsBytes = usesTls.getAsBoolean() ? TLS_BYTES : 0;
+    long tlsBytes = usesTls() ? TLS_BYTES : 0;
     heap.add(HEAP_BYTES);
     offHeap.add(tlsBytes);
     channel
