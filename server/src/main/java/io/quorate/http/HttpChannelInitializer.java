@@ -3,6 +3,7 @@ package io.quorate.http;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.quorate.access.Credentials;
 import io.quorate.http.access.AccessCheckHandler;
@@ -21,6 +22,7 @@ import io.quorate.http.request.RequestDecoder;
 import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.http.wire.DispatchHandler;
 import io.quorate.http.wire.ExcessConnectionHandler;
+import io.quorate.http.wire.HandshakeQueue;
 import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.IdleCloseHandler;
 import io.quorate.http.wire.LingeringCloseHandler;
@@ -32,6 +34,8 @@ import io.quorate.http.wire.SocketBuffers;
 import io.quorate.http.wire.TlsDetectionHandler;
 import io.quorate.memory.NodeMemory;
 import java.net.SocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +53,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final AccessControl guard;
   private final AccessCheckHandler accessCheck;
   private final ConnectionLimit connectionLimit;
+  private final Map<EventLoop, HandshakeQueue> handshakes = new ConcurrentHashMap<>();
   private final HeadValidationHandler headValidation = new HeadValidationHandler();
   private final RoutingHandler routing;
   private final NodeLoad load;
@@ -110,8 +115,12 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
     if (isTlsEnabled()) {
+      HandshakeQueue queue =
+          handshakes.computeIfAbsent(
+              channel.eventLoop(), loop -> new HandshakeQueue(loop, System::nanoTime));
       pipeline.addLast(
-          new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
+          new TlsDetectionHandler(
+              credentials, caller, options.timeouts().headNanos(), counts, queue));
     }
 
     pipeline.addLast(decoder);

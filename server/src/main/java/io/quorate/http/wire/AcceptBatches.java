@@ -18,10 +18,7 @@ public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator 
   private static final int EXCESS_BATCH = 16;
 
   /** Bounds the time for which the open connections and the timers wait. */
-  private static final int PLAINTEXT_BATCH = 1024;
-
-  /** The same, where each connection brings a handshake, which runs on the event loop. */
-  private static final int TLS_BATCH = 64;
+  private static final int MAX_BATCH = 1024;
 
   private final ConnectionLimit limit;
 
@@ -43,7 +40,7 @@ public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator 
       super.reset(config);
       // The limit does not know yet of connections that wait for another event loop.
       long uncounted = Math.max(0, accepted - limit.counted());
-      int fitting = limit.freeConnections(limit.usesTls() ? TLS_BATCH : PLAINTEXT_BATCH);
+      int fitting = limit.freeConnections(MAX_BATCH);
       remaining = Math.max(fitting, EXCESS_BATCH) - uncounted;
     }
 

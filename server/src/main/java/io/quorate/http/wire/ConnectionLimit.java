@@ -74,10 +74,6 @@ public final class ConnectionLimit {
     return counted.get();
   }
 
-  boolean usesTls() {
-    return usesTls.getAsBoolean();
-  }
-
   /** How many of this many new connections would be within the limit, or at least half as many. */
   int freeConnections(int wanted) {
     int free = Math.min(wanted, clients.availablePermits());
@@ -93,14 +89,14 @@ public final class ConnectionLimit {
 
   private boolean fitInMemory(int connections) {
     return heap.fits(connections * HEAP_BYTES)
-        && (!usesTls() || offHeap.fits(connections * TLS_BYTES));
+        && (!usesTls.getAsBoolean() || offHeap.fits(connections * TLS_BYTES));
   }
 
   private boolean acquireForClient(Channel channel) {
     if (!acquire(clients, channel)) {
       return false;
     }
-    long tlsBytes = usesTls() ? TLS_BYTES : 0;
+    long tlsBytes = usesTls.getAsBoolean() ? TLS_BYTES : 0;
     heap.add(HEAP_BYTES);
     offHeap.add(tlsBytes);
     channel

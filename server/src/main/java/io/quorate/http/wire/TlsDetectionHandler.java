@@ -35,13 +35,19 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
   private final Caller caller;
   private final long handshakeNanos;
   private final HttpCounts counts;
+  private final HandshakeQueue handshakes;
 
   public TlsDetectionHandler(
-      Credentials credentials, Caller caller, long handshakeNanos, HttpCounts counts) {
+      Credentials credentials,
+      Caller caller,
+      long handshakeNanos,
+      HttpCounts counts,
+      HandshakeQueue handshakes) {
     this.credentials = credentials;
     this.caller = caller;
     this.handshakeNanos = handshakeNanos;
     this.counts = counts;
+    this.handshakes = handshakes;
   }
 
   @Override
@@ -55,6 +61,9 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
       tls.setHandshakeTimeoutMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(handshakeNanos)));
       ctx.pipeline().addAfter(ctx.name(), null, new TlsEventHandler(tls));
       ctx.pipeline().addAfter(ctx.name(), null, tls);
+      ctx.pipeline()
+          .addAfter(
+              ctx.name(), null, new HandshakePacingHandler(handshakes, tls.handshakeFuture()));
     }
     ctx.fireChannelRead(message);
     ctx.pipeline().remove(this);

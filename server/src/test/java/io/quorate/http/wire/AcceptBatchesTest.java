@@ -11,22 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The size of a batch while the accept queue is never empty. */
 final class AcceptBatchesTest {
   private static final long MIB = 1 << 20;
 
-  @ParameterizedTest
-  @CsvSource({"false, 1024", "true, 64"})
-  void batchIsBoundedAndSmallerWithTls(boolean tls, int size) {
-    assertThat(batch(handle(limit(10_000, NodeMemory.unlimited(), tls)))).isEqualTo(size);
+  @Test
+  void batchIsBounded() {
+    assertThat(batch(handle(limit(10_000, NodeMemory.unlimited())))).isEqualTo(1024);
   }
 
   @Test
   void connectionsThatWaitForAnotherEventLoopCountTowardsTheLimit() {
-    ConnectionLimit limit = limit(100, NodeMemory.unlimited(), /* tls= */ false);
+    ConnectionLimit limit = limit(100, NodeMemory.unlimited());
     RecvByteBufAllocator.ExtendedHandle handle = handle(limit);
     assertThat(batch(handle)).isEqualTo(100);
 
@@ -41,7 +38,7 @@ final class AcceptBatchesTest {
   @Test
   void batchIsNoLargerThanTheMemoryAllows() {
     var plan = new MemoryPlan(16 * MIB, 64 * MIB, 32 * MIB, MIB, Set.of());
-    ConnectionLimit limit = limit(1_000_000, new NodeMemory(plan), /* tls= */ false);
+    ConnectionLimit limit = limit(1_000_000, new NodeMemory(plan));
     List<EmbeddedChannel> open = new ArrayList<>();
     do {
       open.add(new EmbeddedChannel());
@@ -53,8 +50,8 @@ final class AcceptBatchesTest {
     assertThat(batch(handle(limit))).isBetween(50, 100);
   }
 
-  private static ConnectionLimit limit(int connections, NodeMemory memory, boolean tls) {
-    return new ConnectionLimit(connections, memory, () -> tls, new HttpCounts());
+  private static ConnectionLimit limit(int connections, NodeMemory memory) {
+    return new ConnectionLimit(connections, memory, () -> false, new HttpCounts());
   }
 
   private static RecvByteBufAllocator.ExtendedHandle handle(ConnectionLimit limit) {

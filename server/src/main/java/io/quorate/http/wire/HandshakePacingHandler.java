@@ -1,0 +1,91 @@
+package io.quorate.http.wire;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Future;
+
+/**
+ * Passes each read of a TLS handshake on when the {@link HandshakeQueue} has time for it. Any read
+ * may be the one that needs a signature, because the server may ask for a second hello. Removes
+ * itself when the handshake has ended.
+ */
+final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
+  private final HandshakeQueue queue;
+  private final Future<?> handshake;
+
+  /** Invariant: not empty exactly while this connection is in the queue. */
+  private final Queue<Object> reads = new ArrayDeque<>(1);
+
+  /** Such as the end of the input, which must not overtake the reads. */
+  private final Queue<Object> events = new ArrayDeque<>(1);
+
+  private int steps;
+  private boolean paused;
+
+  HandshakePacingHandler(HandshakeQueue queue, Future<?> handshake) {
+    this.queue = queue;
+    this.handshake = handshake;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    reads.add(message);
+    if (paused) {
+      return;
+    }
+    queue.submit(steps++, () -> passOn(ctx));
+    if (!reads.isEmpty()) {
+      paused = true;
+      ctx.channel().config().setAutoRead(false);
+    }
+  }
+
+  private void passOn(ChannelHandlerContext ctx) {
+    if (ctx.isRemoved()) {
+      return; // closed while it waited
+    }
+    boolean waited = paused;
+    paused = false;
+    if (waited) {
+      ctx.channel().config().setAutoRead(true);
+    }
+    while (!reads.isEmpty()) {
+      ctx.fireChannelRead(reads.remove());
+    }
+    if (waited) {
+      ctx.fireChannelReadComplete();
+    }
+    while (!events.isEmpty()) {
+      ctx.fireUserEventTriggered(events.remove());
+    }
+    if (handshake.isDone() && !ctx.isRemoved()) {
+      ctx.pipeline().remove(this);
+    }
+  }
+
+  /** Held back while paused, or the TLS handler would request more input. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    if (!paused) {
+      ctx.fireChannelReadComplete();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (paused) {
+      events.add(event);
+    } else {
+      ctx.fireUserEventTriggered(event);
+    }
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext ctx) {
+    reads.forEach(ReferenceCountUtil::release);
+    reads.clear();
+  }
+}
