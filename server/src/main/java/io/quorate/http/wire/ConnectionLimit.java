@@ -74,7 +74,9 @@ public final class ConnectionLimit {
     return counted.get();
   }
 
-  /** How many of this many new connections would be within the limit, or at least half as many. */
+  /**
+   * How many of the wanted connections fit. If memory is short, it may report only half of those.
+   */
   int freeConnections(int wanted) {
     int free = Math.min(wanted, clients.availablePermits());
     while (free > 0 && !fitInMemory(free)) {

@@ -2,10 +2,11 @@ package io.quorate.http.wire;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.Future;
 
 /**
  * Passes each read of a TLS handshake on when the {@link HandshakeQueue} has time for it. Any read
@@ -48,6 +49,9 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
       return; // closed while it waited
     }
     boolean waited = paused;
+    if (waited && isFutile()) {
+      releaseReads();
+    }
     paused = false;
     if (waited) {
       ctx.channel().config().setAutoRead(true);
@@ -64,6 +68,12 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
     if (handshake.isDone() && !ctx.isRemoved()) {
       ctx.pipeline().remove(this);
     }
+  }
+
+  /** Whether the handshake has timed out, or the client has left before the server's hello. */
+  private boolean isFutile() {
+    return handshake.cause() != null
+        || (steps == 1 && events.contains(ChannelInputShutdownEvent.INSTANCE));
   }
 
   /** Held back while paused, or the TLS handler would request more input. */
@@ -85,6 +95,10 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
+    releaseReads();
+  }
+
+  private void releaseReads() {
     reads.forEach(ReferenceCountUtil::release);
     reads.clear();
   }

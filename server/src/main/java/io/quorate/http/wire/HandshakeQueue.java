@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * Confined to that event loop.
  */
 public final class HandshakeQueue {
-  /** How long the handshakes of one iteration may take: a tenth of the shortest read lease. */
+  /** How long the handshakes of one iteration may take: a tenth of the read lease on fast links. */
   static final long BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private record Step(int earlierSteps, long arrival, Runnable work) {}

@@ -7,17 +7,29 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.concurrent.Promise;
+import io.quorate.access.Credentials;
+import io.quorate.access.Credentials.Tls;
+import io.quorate.access.TestAuthority;
+import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.HttpCounts;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One connection, on an event loop whose budget other handshakes use up. */
 final class HandshakePacingHandlerTest {
   private final EmbeddedChannel loop = new EmbeddedChannel();
   private long nowNanos;
   private final HandshakeQueue queue = new HandshakeQueue(loop.eventLoop(), () -> nowNanos);
-  private final CompletableFuture<Boolean> handshake = new CompletableFuture<>();
+  private final Promise<Boolean> handshake = loop.eventLoop().newPromise();
   private final List<Object> passed = new ArrayList<>();
   private final EmbeddedChannel connection =
       new EmbeddedChannel(new HandshakePacingHandler(queue, handshake), new Recorder());
@@ -32,19 +44,25 @@ final class HandshakePacingHandlerTest {
     useUpBudget();
 
     connection.writeInbound("second hello", "rest");
-    connection.pipeline().fireUserEventTriggered("end of input");
+    connection.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
     assertThat(passed).containsExactly("hello", "complete");
     assertThat(connection.config().isAutoRead()).isFalse();
 
     loop.runScheduledPendingTasks();
     assertThat(passed)
-        .containsExactly("hello", "complete", "second hello", "rest", "complete", "end of input");
+        .containsExactly(
+            "hello",
+            "complete",
+            "second hello",
+            "rest",
+            "complete",
+            ChannelInputShutdownEvent.INSTANCE);
     assertThat(connection.config().isAutoRead()).isTrue();
   }
 
   @Test
   void readsAfterTheHandshakeDoNotWait() {
-    handshake.complete(true);
+    handshake.setSuccess(true);
     connection.writeInbound("finished");
     useUpBudget();
 
@@ -64,6 +82,49 @@ final class HandshakePacingHandlerTest {
 
     assertThat(passed).isEmpty();
     assertThat(hello.refCnt()).isZero();
+  }
+
+  @Test
+  void helloOfAClientThatHasLeftIsDropped() {
+    useUpBudget();
+    connection.writeInbound("hello");
+
+    connection.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+    loop.runScheduledPendingTasks();
+
+    assertThat(passed).containsExactly("complete", ChannelInputShutdownEvent.INSTANCE);
+  }
+
+  @Test
+  void helloOfAHandshakeThatTimedOutIsDropped() {
+    useUpBudget();
+    connection.writeInbound("hello");
+
+    handshake.setFailure(new TimeoutException());
+    loop.runScheduledPendingTasks();
+
+    assertThat(passed).doesNotContain("hello");
+  }
+
+  @Test
+  void tlsConnectionOfAServerIsPaced(@TempDir Path directory) throws Exception {
+    new TestAuthority("ca").write(directory, "n0");
+    Credentials credentials =
+        Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, null), null);
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+    var caller = new Caller(credentials, address, address);
+    var server =
+        new EmbeddedChannel(
+            new TlsDetectionHandler(
+                credentials, caller, TimeUnit.MINUTES.toNanos(1), new HttpCounts(), queue));
+    useUpBudget();
+
+    server.writeInbound(Unpooled.buffer().writeByte(22));
+    assertThat(server.config().isAutoRead()).isFalse();
+
+    loop.runScheduledPendingTasks();
+    assertThat(server.config().isAutoRead()).isTrue();
+    server.finishAndReleaseAll();
   }
 
   private final class Recorder extends ChannelInboundHandlerAdapter {
