@@ -10,7 +10,7 @@ import java.util.Queue;
 
 /**
  * Passes each read of a TLS handshake on when the {@link HandshakeQueue} has time for it. Any read
- * may be the one that needs a signature, because the server may ask for a second hello. Removes
+ * may be the one that needs a signature, because the server may request another hello. Removes
  * itself when the handshake has ended.
  */
 final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
