@@ -162,7 +162,7 @@ public final class DisasterRunbook {
   }
 
   private List<String> keysOnSurvivor() {
-    return cluster.client(SURVIVOR).request("/v1/kv").json().findValuesAsText("key");
+    return cluster.client(SURVIVOR).keys();
   }
 
   /** The keys of a node that is restored from this file in the terminal's directory. */
@@ -176,7 +176,7 @@ public final class DisasterRunbook {
     ProcessNode node = spareMachines.unstarted(backup, variables, new DiskDirectory(data));
     node.start();
     Eventually.asserted(() -> assertThat(node.client().readiness().status()).isEqualTo(200));
-    List<String> keys = node.client().request("/v1/kv").json().findValuesAsText("key");
+    List<String> keys = node.client().keys();
     node.kill();
     return keys;
   }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -136,6 +137,11 @@ public final class NodeClient implements WriteTarget {
 
   private static String keyPath(String key, String query) {
     return "/v1/kv/" + URLEncoder.encode(key, StandardCharsets.UTF_8) + "?" + query;
+  }
+
+  /** The first page of the node's keys. */
+  public List<String> keys() {
+    return ok("GET", "/v1/kv").findValuesAsText("key");
   }
 
   public JsonNode status() {
