@@ -7,6 +7,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each read of a TLS handshake on when the {@link HandshakeQueue} has time for it. Any read
@@ -24,7 +25,9 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
   private final Queue<Object> events = new ArrayDeque<>(1);
 
   private int steps;
-  private boolean paused;
+
+  /** This connection's place in the queue; null unless it is paused. */
+  private HandshakeQueue.@Nullable Step waiting;
 
   HandshakePacingHandler(HandshakeQueue queue, Future<?> handshake) {
     this.queue = queue;
@@ -34,25 +37,26 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     reads.add(message);
-    if (paused) {
+    if (isPaused()) {
       return;
     }
-    queue.submit(steps++, () -> passOn(ctx));
+    HandshakeQueue.Step step = queue.submit(steps++, () -> passOn(ctx));
     if (!reads.isEmpty()) {
-      paused = true;
+      waiting = step;
       ctx.channel().config().setAutoRead(false);
     }
   }
 
+  private boolean isPaused() {
+    return waiting != null;
+  }
+
   private void passOn(ChannelHandlerContext ctx) {
-    if (ctx.isRemoved()) {
-      return; // closed while it waited
-    }
-    boolean waited = paused;
+    boolean waited = isPaused();
     if (waited && isFutile()) {
       releaseReads();
     }
-    paused = false;
+    waiting = null;
     if (waited) {
       ctx.channel().config().setAutoRead(true);
     }
@@ -79,14 +83,14 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
   /** Held back while paused, or the TLS handler would request more input. */
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    if (!paused) {
+    if (!isPaused()) {
       ctx.fireChannelReadComplete();
     }
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-    if (paused) {
+    if (isPaused()) {
       events.add(event);
     } else {
       ctx.fireUserEventTriggered(event);
@@ -95,6 +99,9 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
+    if (waiting != null) {
+      waiting.cancel();
+    }
     releaseReads();
   }
 

@@ -16,11 +16,29 @@ public final class HandshakeQueue {
   /** How long the handshakes of one iteration may take: a tenth of the read lease on fast links. */
   static final long BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private record Step(int earlierSteps, long arrival, Runnable work) {}
+  /** The work that one read of a handshake causes. */
+  static final class Step {
+    private final int earlierSteps;
+    private final long arrival;
+    private Runnable work;
+
+    private Step(int earlierSteps, long arrival, Runnable work) {
+      this.earlierSteps = earlierSteps;
+      this.arrival = arrival;
+      this.work = work;
+    }
+
+    /** Drops the work at once, so that the queue does not retain a closed connection. */
+    void cancel() {
+      work = () -> {};
+    }
+  }
 
   /** Handshakes that are further along go first, or a long burst would let all of them time out. */
   private static final Comparator<Step> ORDER =
-      Comparator.comparingInt(Step::earlierSteps).reversed().thenComparingLong(Step::arrival);
+      Comparator.comparingInt((Step step) -> step.earlierSteps)
+          .reversed()
+          .thenComparingLong(step -> step.arrival);
 
   private final EventExecutor loop;
   private final LongSupplier clock;
@@ -36,16 +54,18 @@ public final class HandshakeQueue {
   }
 
   /** Runs a step of a handshake now if the budget allows it, and otherwise in its turn. */
-  void submit(int earlierSteps, Runnable work) {
-    waiting.add(new Step(earlierSteps, arrivals++, work));
+  Step submit(int earlierSteps, Runnable work) {
+    Step step = new Step(earlierSteps, arrivals++, work);
+    waiting.add(step);
     runWithinBudget();
+    return step;
   }
 
   private void runWithinBudget() {
     while (spentNanos < BUDGET_NANOS && !waiting.isEmpty()) {
       scheduleRenewal();
       long startNanos = clock.getAsLong();
-      waiting.remove().work().run();
+      waiting.remove().work.run();
       spentNanos += clock.getAsLong() - startNanos;
     }
   }

@@ -81,6 +81,7 @@ final class HandshakePacingHandlerTest {
     loop.runScheduledPendingTasks();
 
     assertThat(passed).isEmpty();
+    assertThat(connection.config().isAutoRead()).as("resumed in its turn").isFalse();
     assertThat(hello.refCnt()).isZero();
   }
 

@@ -54,6 +54,17 @@ final class HandshakeQueueTest {
   }
 
   @Test
+  void cancelledStepDoesNotRun() {
+    submit(1, HandshakeQueue.BUDGET_NANOS);
+    queue.submit(0, () -> started.add(2)).cancel();
+    submit(3, 0);
+
+    iterate();
+
+    assertThat(started).containsExactly(1, 3);
+  }
+
+  @Test
   void handshakeOfALaterIterationDoesNotWait() {
     submit(1, 10 * HandshakeQueue.BUDGET_NANOS);
     iterate();
