@@ -109,8 +109,8 @@ final class CommitNotifier {
       callback.accept(true);
       return;
     }
-    // A read lease that has been expired for its own length is unlikely to be renewed.
-    long hopeNanos = contact.readableUntilNanos() + leading.leader().settings().readLeaseNanos();
+    // A read lease that has been due for its own length is unlikely to come.
+    long hopeNanos = contact.readLeaseDueNanos() + leading.leader().settings().readLeaseNanos();
     long endNanos = Math.min(deadlineNanos, hopeNanos);
     if (endNanos <= nowNanos || responses.isFullOfReads()) {
       callback.accept(false);

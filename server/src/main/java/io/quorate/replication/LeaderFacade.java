@@ -395,13 +395,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (readLeaseState() != ServingState.Basic.READ_LEASE_EXPIRED) {
       return driver.onLoop(read);
     }
-    return driver
-        .onLoop(() -> leader.contact().hasQuorumContact(System.nanoTime()))
-        .thenCompose(
-            inContact ->
-                inContact
-                    ? awaitReadLease(System.nanoTime() + RENEWAL_WAIT_NANOS, 0)
-                    : CompletableFuture.completedFuture(false))
+    return awaitReadLease(System.nanoTime() + RENEWAL_WAIT_NANOS, 0)
         .thenCompose(renewed -> driver.onLoop(read));
   }
 

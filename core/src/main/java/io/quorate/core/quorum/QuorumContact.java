@@ -54,6 +54,11 @@ public final class QuorumContact implements LeaderStanding {
     return followers.readLeaseUntilNanos(minimum.readLeaseQuorum());
   }
 
+  /** When the next read lease is due, see {@link Followers#readLeaseDueNanos}. */
+  public long readLeaseDueNanos() {
+    return followers.readLeaseDueNanos(minimum.readLeaseQuorum());
+  }
+
   /** The read lease for readers, which also ends with a suspension that no tick has detected. */
   public ReadLease readLease() {
     return new ReadLease(readableUntilNanos(), followers.wallOffsetMillis());

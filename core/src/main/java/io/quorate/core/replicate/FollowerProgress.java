@@ -155,6 +155,9 @@ public final class FollowerProgress {
    */
   @Nullable Long readLeaseFromNanos;
 
+  /** When the follower acknowledged the end of a snapshot; {@link Long#MIN_VALUE} if never. */
+  long snapshotEndNanos = Long.MIN_VALUE;
+
   /** The read lease that the latest heartbeat requested. */
   long requestedReadLeaseNanos;
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,11 +200,27 @@ public final class Followers {
    * fewer have given one, and {@link Long#MAX_VALUE} if the count is 0.
    */
   public long readLeaseUntilNanos(int count) {
+    return reachedByVoters(count, voter -> voter.readLeaseUntilNanos(wallOffsetMillis));
+  }
+
+  /**
+   * As {@link #readLeaseUntilNanos}, but no voter's renewal is due before the end of its snapshot.
+   * A refilled follower acknowledges writes from then on, and gives its first read lease only with
+   * the next heartbeat.
+   */
+  public long readLeaseDueNanos(int count) {
+    return reachedByVoters(
+        count,
+        voter -> Math.max(voter.readLeaseUntilNanos(wallOffsetMillis), voter.snapshotEndNanos));
+  }
+
+  /** The latest time that {@code count} voters reach. */
+  private long reachedByVoters(int count, ToLongFunction<FollowerProgress> endNanos) {
     if (count == 0) {
       return Long.MAX_VALUE;
     }
     long[] ends = new long[voters.size()];
-    Arrays.setAll(ends, voter -> voters.get(voter).readLeaseUntilNanos(wallOffsetMillis));
+    Arrays.setAll(ends, voter -> endNanos.applyAsLong(voters.get(voter)));
     Arrays.sort(ends);
     return ends[ends.length - count];
   }

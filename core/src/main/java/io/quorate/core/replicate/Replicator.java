@@ -498,6 +498,7 @@ public final class Replicator {
     follower.meter.onChunkAcknowledged(OutgoingSnapshot.sizeBytes(chunk));
     if (chunk.last()) {
       follower.snapshot = null;
+      follower.snapshotEndNanos = nowNanos;
       follower.entered = true;
       onEntered();
       catchUp.acknowledgeThrough(follower, reply.appliedVersion());
