@@ -395,7 +395,13 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     if (readLeaseState() != ServingState.Basic.READ_LEASE_EXPIRED) {
       return driver.onLoop(read);
     }
-    return awaitReadLease(System.nanoTime() + RENEWAL_WAIT_NANOS, 0)
+    return driver
+        .onLoop(() -> leader.contact().hasQuorumContact(System.nanoTime()))
+        .thenCompose(
+            inContact ->
+                inContact
+                    ? awaitReadLease(System.nanoTime() + RENEWAL_WAIT_NANOS, 0)
+                    : CompletableFuture.completedFuture(false))
         .thenCompose(renewed -> driver.onLoop(read));
   }
 
