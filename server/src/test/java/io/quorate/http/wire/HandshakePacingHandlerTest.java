@@ -14,6 +14,7 @@ import io.quorate.access.Credentials.Tls;
 import io.quorate.access.TestAuthority;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.HttpCounts;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -86,14 +87,35 @@ final class HandshakePacingHandlerTest {
   }
 
   @Test
-  void helloOfAClientThatHasLeftIsDropped() {
+  void queueDoesNotRetainAClosedConnection() {
     useUpBudget();
-    connection.writeInbound("hello");
+    WeakReference<EmbeddedChannel> closed = closeWhileWaiting();
+
+    for (int attempt = 0; attempt < 10 && closed.get() != null; attempt++) {
+      System.gc();
+    }
+
+    assertThat(closed.get()).isNull();
+  }
+
+  private WeakReference<EmbeddedChannel> closeWhileWaiting() {
+    var other = new EmbeddedChannel(new HandshakePacingHandler(queue, handshake));
+    other.writeInbound("hello");
+    other.finish();
+    return new WeakReference<>(other);
+  }
+
+  @Test
+  void helloOfAClientThatHasLeftIsDropped() {
+    ByteBuf hello = Unpooled.buffer().writeByte(22);
+    useUpBudget();
+    connection.writeInbound(hello);
 
     connection.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
     loop.runScheduledPendingTasks();
 
     assertThat(passed).containsExactly("complete", ChannelInputShutdownEvent.INSTANCE);
+    assertThat(hello.refCnt()).isZero();
   }
 
   @Test
@@ -104,7 +126,7 @@ final class HandshakePacingHandlerTest {
     handshake.setFailure(new TimeoutException());
     loop.runScheduledPendingTasks();
 
-    assertThat(passed).doesNotContain("hello");
+    assertThat(passed).containsExactly("complete");
   }
 
   @Test
