@@ -93,6 +93,8 @@ final class ComposeIT {
     changeOwner(clone);
     removeAccessOfOthers(clone.resolve("docker"));
     removeAccessOfOthers(clone.resolve("docker-compose.yml"));
+    // Unlike the image's scripts, this one runs on the host.
+    assertThat(clone.resolve("docker/restore").toFile().setExecutable(true)).isTrue();
     project().setVariable("WRITE_QUORUM", "4");
     project().setVariable("REVISION", "of-this-test");
     project().compose("up", "--build", "--detach");
@@ -460,7 +462,6 @@ final class ComposeIT {
     String moment = leader().put("key", "at the moment", "").revision();
     assertThat(leader().put("key", "later", "w=all").status()).isEqualTo(200);
     try (Terminal terminal = project().terminal()) {
-      terminal.type("chmod +x docker/restore");
       ShellBlock toMoment = ShellBlock.of(BACKUPS, "docker/restore --at");
       assertThat(terminal.attempt(toMoment).printed()).contains("nothing was changed");
       assertThat(value("key")).contains("later");
