@@ -1,4 +1,4 @@
-// The public declarations of release 1.5, as the compiler emitted them, without comments and private fields.
+// The public declarations of release 1.6, as the compiler emitted them, without comments and private fields.
 
 export declare class Client implements AsyncDisposable {
   constructor(urls: string | URL | readonly (string | URL)[], options?: ClientOptions);
@@ -36,6 +36,7 @@ interface Details {
 }
 export declare class QuorateError extends Error {
   readonly problem: Readonly<Record<string, unknown>>;
+  readonly code: string | undefined;
   constructor(message: string, { problem, cause }?: Details);
 }
 export declare class UnknownOutcomeError extends QuorateError {}

@@ -54,7 +54,7 @@ final class ExactlyOnceIT {
   }
 
   private void write(ProxiedCluster cluster, int rounds, int writesPerFault) {
-    try (var load = new CreateLoad(cluster.urls(), WINDOW, /* withLists= */ true)) {
+    try (var load = new CreateLoad(cluster.urls(), WINDOW)) {
       for (int round = 0; round < rounds; round++) {
         writeAcross(load, writesPerFault, () -> {});
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** This release's commands with the nodes and the backup files of earlier releases. */
+/** This release's commands with the last release's nodes, and the backup files of every release. */
 @ExtendWith(ReleasedJars.class)
 final class UndoAcrossReleasesIT {
 
@@ -34,7 +34,8 @@ final class UndoAcrossReleasesIT {
   @Test
   void nodesThatAreNotUpgradedAreBackedUpThroughAFailoverAndReverted() {
     Cluster cluster =
-        Releases.start(nodes, Release.V1_4, Release.V1_4, ClusterPlan.withDisks(2).withElections());
+        Releases.start(
+            nodes, Releases.LAST, Releases.LAST, ClusterPlan.withDisks(2).withElections());
     var ledger = new Ledger();
     var client = new LedgerClient(cluster.nodes(), ledger);
     client.put("config/a", "in the base");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * lines. Empty lines and those that begin with # are ignored.
  *
  * <pre>
- * V1_5 | the suite | the test
+ * V1_6 | the suite | the test
  *   Wrong result: what the release did.
  * </pre>
  */

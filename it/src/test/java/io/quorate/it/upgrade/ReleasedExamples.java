@@ -26,16 +26,12 @@ final class ReleasedExamples {
     List<Suite> suites = new ArrayList<>();
     suites.add(javaExample("docs/examples/Client.java"));
     suites.add(javaExample(JAVA_PROJECT + "/main/java/Example.java"));
-    if (workspace.has(JAVA_PROJECT + "/test")) {
-      suites.add(new Suite("the example of the test kit", url -> runTestKitExample()));
-    }
+    suites.add(new Suite("the example of the test kit", url -> runTestKitExample()));
     addPage(suites, "recipes.md", "sh", page -> shell(page.code()));
     addPage(suites, "recipes.md", "java", page -> java(page.codeAsJavaClass()));
     addPage(suites, "recipes.md", "python", page -> workspace.python("-c", page.code()));
     addPage(suites, "python-client.md", "python", page -> workspace.python("-c", page.code()));
-    if (workspace.has("docs/build/java-client.md")) {
-      suites.add(new Suite("java-client.md in java", this::runJavaPrograms));
-    }
+    suites.add(new Suite("java-client.md in java", this::runJavaPrograms));
     if (workspace.hasTypeScript()) {
       suites.add(new Suite("typescript-client.md in ts", this::runTypeScriptPage));
       suites.add(new Suite("counter.ts", this::runCounter));
@@ -43,10 +39,8 @@ final class ReleasedExamples {
     return suites;
   }
 
-  /** Release 1.1 has its recipes directly in {@code docs}. */
   private Path page(String name) {
-    String folder = workspace.has("docs/build") ? "docs/build" : "docs";
-    return workspace.root().resolve(folder).resolve(name);
+    return workspace.root().resolve("docs/build").resolve(name);
   }
 
   private void addPage(
@@ -54,15 +48,12 @@ final class ReleasedExamples {
       String name,
       String language,
       Function<ManualPage, ProcessBuilder> program) {
-    Path file = page(name);
-    if (file.toFile().exists() && !ManualPage.read(file, language, "").blocks().isEmpty()) {
-      Function<String, Results> run =
-          url -> {
-            ManualPage page = ManualPage.read(file, language, url);
-            return compare(program.apply(page), page.output());
-          };
-      suites.add(new Suite(name + " in " + language, run));
-    }
+    Function<String, Results> run =
+        url -> {
+          ManualPage page = ManualPage.read(page(name), language, url);
+          return compare(program.apply(page), page.output());
+        };
+    suites.add(new Suite(name + " in " + language, run));
   }
 
   private Suite javaExample(String file) {

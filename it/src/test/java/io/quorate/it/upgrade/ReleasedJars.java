@@ -27,7 +27,7 @@ public final class ReleasedJars implements BeforeAllCallback {
     return find(commit, "server.jar");
   }
 
-  /** The Java client of a release since 1.0. */
+  /** The Java client of a release. */
   static Path clientOf(String commit) throws IOException {
     buildIfMissing(commit, "client");
     return find(commit, "client.jar");

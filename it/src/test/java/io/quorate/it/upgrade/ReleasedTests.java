@@ -38,23 +38,19 @@ final class ReleasedTests {
   /** Each client with the release's own driver. */
   List<Suite> scenarios() {
     List<Suite> suites = new ArrayList<>();
-    if (workspace.has("conformance")) {
-      suites.add(scenariosWith("Java", this::javaDriver));
-      List<String> python =
-          List.of("python3", "-B", "python/tests/conformance_driver.py", "blocking");
-      suites.add(scenariosWith("Python", () -> python));
-      if (workspace.hasTypeScript()) {
-        suites.add(scenariosWith("TypeScript", this::typeScriptDriver));
-      }
+    suites.add(scenariosWith("Java", this::javaDriver));
+    List<String> python =
+        List.of("python3", "-B", "python/tests/conformance_driver.py", "blocking");
+    suites.add(scenariosWith("Python", () -> python));
+    if (workspace.hasTypeScript()) {
+      suites.add(scenariosWith("TypeScript", this::typeScriptDriver));
     }
     return suites;
   }
 
   List<Suite> clientTests() {
     List<Suite> suites = new ArrayList<>(List.of(new Suite("Java tests", url -> runJavaTests())));
-    if (workspace.has("python/tests")) {
-      suites.add(pythonTests("test*.py"));
-    }
+    suites.add(pythonTests("test*.py"));
     if (workspace.hasTypeScript()) {
       suites.add(new Suite("TypeScript tests", this::runTypeScriptTests));
     }

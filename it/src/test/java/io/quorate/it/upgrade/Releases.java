@@ -7,7 +7,6 @@ import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.ClusterView;
-import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.process.DiskDirectory;
 import io.quorate.it.support.process.ProcessNode;
@@ -22,7 +21,6 @@ public final class Releases {
 
   /** Which jar a node is run from. */
   public enum Release {
-    /** Has neither elections nor membership changes. */
     V0_1("b189245"),
     V0_2("c5182e6"),
     V1_0("5defef1"),
@@ -31,6 +29,7 @@ public final class Releases {
     V1_3("5095f10"),
     V1_4("dc80c2f"),
     V1_5("6568416"),
+    V1_6("897de36"),
     THIS("");
 
     final String commit;
@@ -39,15 +38,13 @@ public final class Releases {
       this.commit = commit;
     }
 
-    /** Whether the release reports its events and the holders of locks. */
-    boolean hasReports() {
-      return compareTo(V1_4) >= 0;
-    }
-
     public Path jar() {
       return this == THIS ? Jars.SERVER : ReleasedJars.of(commit);
     }
   }
+
+  /** The only release whose nodes and programs must work with this one. */
+  public static final Release LAST = Release.V1_6;
 
   /** Three nodes. Their backlog is small, so that an empty node needs a snapshot. */
   static final ClusterPlan PLAN =
@@ -99,6 +96,26 @@ public final class Releases {
     cluster.awaitSettled();
   }
 
+  /** Starts an empty node of that release, and has the leader add it. */
+  static Cluster add(Nodes nodes, Cluster cluster, Release release, ClusterPlan plan) {
+    List<NodeHandle> followers = new ArrayList<>(cluster.followers());
+    NodeHandle node = node(nodes, "added-" + release, release, plan.variablesOfFollower());
+    Response added = cluster.leader().client().changeMembers("add=" + node.url() + "&timeout=30s");
+    assertThat(added.status()).as("%s", added).isEqualTo(200);
+    followers.add(node);
+    return new ClusterView(cluster.leader(), followers).awaitSettled();
+  }
+
+  /** Makes this node the leader, unless it is. */
+  static Cluster switchOver(Cluster cluster, NodeHandle to) {
+    NodeHandle leader = cluster.awaitSettled().leader();
+    if (!leader.equals(to)) {
+      Response switchover = leader.client().switchover(to.id(), "timeout=10s");
+      assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
+    }
+    return cluster.awaitSettled();
+  }
+
   /**
    * Rolls all nodes to that release, one by one. The leader is restarted last, after a switchover.
    */
@@ -106,11 +123,7 @@ public final class Releases {
     Cluster before = cluster.awaitSettled();
     before.followers().forEach(follower -> change(before, follower, release));
     NodeHandle last = before.leader();
-    if (Leadership.isLeader(last)) { // a busy machine may have caused an election
-      Response switchover = last.client().switchover(before.follower(1).id(), "timeout=10s");
-      assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
-    }
-    change(before.awaitSettled(), last, release);
+    change(switchOver(before, before.follower(1)), last, release);
     return before.awaitSettled();
   }
 }

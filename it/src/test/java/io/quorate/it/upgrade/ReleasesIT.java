@@ -3,7 +3,6 @@ package io.quorate.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.command.ExitStatus;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
@@ -12,7 +11,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
-import io.quorate.it.support.util.CommandRun;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.History;
@@ -20,16 +18,20 @@ import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.it.upgrade.Releases.Release;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes of this release and of an earlier one in one cluster. */
+/** Nodes of this release and of the last one in one cluster. */
 @ExtendWith(ReleasedJars.class)
 final class ReleasesIT {
 
@@ -40,88 +42,40 @@ final class ReleasesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  @Test
-  @Tag("soak")
-  void secondReleaseIsUpgradedAndDowngradedUnderLoad() {
-    rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release.V0_2, "automatic");
-  }
-
-  @ParameterizedTest
-  @Tag("soak")
-  @CsvSource({"V1_0", "V1_1", "V1_2", "V1_3", "V1_4"})
-  void olderClusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
-    clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(earlier);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"V0_1, manual"})
-  @Tag("soak")
-  void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
-    Cluster cluster = Releases.start(nodes, earlier, earlier);
-    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
-    History history = new History();
-    Cluster current;
-    try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
-        ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
-      load.awaitConfirmed(200);
-      current = Releases.changeAll(cluster, Release.THIS);
-      load.awaitConfirmed(200);
-      assertThat(current.leader().client().status().path("followers"))
-          .extracting(follower -> follower.path("replication_format").asInt())
-          .containsExactly(12, 12);
-      JsonNode quorums = current.leader().client().status();
-      assertThat(quorums.path("write_quorum").asInt()).isEqualTo(1);
-      assertThat(quorums.path("min_write_quorum_mode").asText()).isEqualTo("fixed");
-      assertThat(current.nodes())
-          .allSatisfy(
-              node ->
-                  assertThat(Leadership.status(node).path("failover").asText())
-                      .isEqualTo(failover));
-      Cluster upgraded = current;
-      Eventually.asserted(
-          () ->
-              assertThat(upgraded.nodes())
-                  .extracting(Leadership::clusterId)
-                  .containsOnly(Leadership.clusterId(upgraded.leader()))
-                  .allMatch(id -> id.matches("[0-9a-f]{16}")));
-      current = Releases.changeAll(current, earlier);
-      load.awaitConfirmed(200);
-      load.stop();
-      readers.stop();
-    }
-    assertThat(Leadership.isUnclean(current.leader())).isFalse();
-    HistoryAssertions.assertConvergedAndConsistent(current, history);
-  }
-
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
-  @ParameterizedTest
-  @CsvSource({"V1_5"})
-  void clusterWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad(Release earlier) {
-    Cluster current = Releases.start(nodes, earlier, earlier, ClusterPlan.of(2));
+  @Test
+  @Timeout(900)
+  void clusterUnderLoadIsUpgradedGrowsWhileMixedAndIsDowngraded() throws IOException {
+    ClusterPlan plan = ClusterPlan.of(2);
+    Cluster current = Releases.start(nodes, Releases.LAST, Releases.LAST, plan);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
     History history = new History();
-    try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history);
+    try (var clients = new ReleasedClients(current, nodes.directory().resolve("clients"));
+        WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(current, shape, history)) {
-      load.awaitConfirmed(200);
-      JsonNode before = current.awaitSettled().leader().client().status();
-      for (Release release : List.of(Release.THIS, earlier)) {
+      Map<String, String> settings = settings(current);
+      Consumer<Cluster> assertServes =
+          cluster -> {
+            load.awaitConfirmed(200);
+            clients.awaitProgress();
+            assertThat(settings(cluster)).isEqualTo(settings);
+          };
+      assertServes.accept(current);
+
+      NodeHandle old = current.leader();
+      NodeHandle upgraded = current.follower(1);
+      Releases.change(current, upgraded, Release.THIS);
+      current = Releases.add(nodes, Releases.switchOver(current, old), Release.THIS, plan);
+      assertServes.accept(current);
+
+      current = Releases.add(nodes, Releases.switchOver(current, upgraded), Releases.LAST, plan);
+      assertServes.accept(current);
+
+      for (Release release : List.of(Release.THIS, Releases.LAST)) {
         current = Releases.changeAll(current, release);
-        load.awaitConfirmed(200);
-        current = current.awaitSettled();
-        JsonNode after = current.leader().client().status();
-        for (String field :
-            List.of(
-                "cluster_id",
-                "write_quorum",
-                "write_quorum_mode",
-                "min_write_quorum_mode",
-                "failover",
-                "unclean")) {
-          assertThat(after.required(field))
-              .as("%s under %s", field, release)
-              .isEqualTo(before.required(field));
-        }
+        assertServes.accept(current);
       }
+      clients.stop();
       load.stop();
       readers.stop();
     }
@@ -129,69 +83,23 @@ final class ReleasesIT {
     HistoryAssertions.assertConsistent(current, history);
   }
 
-  /** The earlier release's default is a majority of the followers, which is both of them. */
-  @Test
-  @Tag("soak")
-  void upgradedClusterKeepsItsQuorumsUntilAnOperatorMakesThemAutomatic() {
-    Cluster cluster =
-        Releases.start(nodes, Release.V0_2, Release.V0_2, Releases.PLAN.with("WRITE_QUORUM", ""));
-    String automatic = "{\"write_quorum\":\"auto\",\"min_write_quorum\":\"auto\"}";
-    Releases.change(cluster, cluster.follower(1), Release.THIS);
-    Cluster mixed = Leadership.promote(cluster, cluster.follower(1));
-    mixed.awaitStreaming();
-    NodeClient leader = mixed.leader().client();
-    assertThat(leader.patchConfig(automatic).detail()).contains("is of an earlier release");
-
-    mixed.followers().forEach(follower -> Releases.change(mixed, follower, Release.THIS));
-    assertThat(leader.status().path("write_quorum").asInt()).isEqualTo(2);
-    assertThat(leader.patchConfig(automatic).json().path("write_quorum").asInt()).isEqualTo(1);
-    mixed.leader().kill();
-    assertThat(mixed.awaitLeader().leader().client().put("key", "value", "").status())
-        .isEqualTo(200);
-  }
-
-  /** The nodes persist their failover mode, which release 0.1 does not know. */
-  @Test
-  @Tag("soak")
-  void clusterCreatedWithFixedQuorumsCanBeDowngradedToTheFirstRelease() {
-    Cluster cluster =
-        Releases.start(
-            nodes, Release.THIS, Release.THIS, Releases.PLAN.everywhere("MIN_WRITE_QUORUM", "1"));
-    assertThat(Leadership.status(cluster.leader()).path("failover").asText())
-        .isEqualTo("automatic");
-    assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
-    NodeHandle old = Releases.node(nodes, "old", Release.V0_1, Map.of());
-    Response added = cluster.leader().client().changeMembers("add=" + old.url());
-    assertThat(added.status()).isEqualTo(409);
-    assertThat(added.detail()).contains("is of an earlier release");
-    Cluster current = Releases.changeAll(cluster, Release.V0_1);
-    assertThat(current.leader().client().value("key", "")).contains("value");
+  /** What no change of release may alter, including the features that released clients look for. */
+  private static Map<String, String> settings(Cluster cluster) {
+    JsonNode status = cluster.awaitSettled().leader().client().status();
+    return Stream.of(
+            "cluster_id",
+            "write_quorum_mode",
+            "min_write_quorum_mode",
+            "failover",
+            "unclean",
+            "sequenced_writes",
+            "transactions",
+            "write_lists")
+        .collect(Collectors.toMap(field -> field, field -> status.required(field).asText()));
   }
 
   @ParameterizedTest
-  @Tag("soak")
-  @CsvSource({
-    "V0_1, THIS",
-    "THIS, V0_1",
-    "V0_2, THIS",
-    "THIS, V0_2",
-    "V1_0, THIS",
-    "THIS, V1_0",
-    "V1_1, THIS",
-    "THIS, V1_1",
-    "V1_2, THIS",
-    "THIS, V1_2",
-    "V1_3, THIS",
-    "THIS, V1_3",
-    "V1_4, THIS",
-    "THIS, V1_4"
-  })
-  void mixedClusterWithAnOlderReleaseSupportsAllOperations(Release leading, Release following) {
-    mixedClusterSupportsAllOperationsWhicheverReleaseLeads(leading, following);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"V1_5, THIS", "THIS, V1_5"})
+  @CsvSource({"V1_6, THIS", "THIS, V1_6"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
@@ -207,9 +115,6 @@ final class ReleasesIT {
     assertThat(leader.putIfMatch("marked", "late", "w=2", idempotent.header("ETag")).status())
         .isEqualTo(412);
     Replicas.assertConverged(cluster);
-    if (!leading.hasReports() || !following.hasReports()) {
-      assertReportsNameOldNodes(cluster, leading == Release.THIS);
-    }
 
     refillAfterDiskLoss(cluster, cluster.follower(2));
     Cluster current = Leadership.promote(cluster, cluster.follower(1));
@@ -229,22 +134,6 @@ final class ReleasesIT {
       assertThat(node.client().get("gone", "consistency=local")).isEmpty();
     }
     Replicas.assertConverged(current);
-  }
-
-  /** Any upgraded node gives reports, but only the leader knows who holds a key. */
-  private static void assertReportsNameOldNodes(Cluster cluster, boolean leaderIsUpgraded) {
-    Map<String, String> variables = Map.of("QUORATE_URL", cluster.follower(1).url());
-    NodeHandle old = leaderIsUpgraded ? cluster.follower(1) : cluster.leader();
-    Eventually.asserted(
-        () ->
-            assertThat(CommandRun.of(variables, "events").printedWith(ExitStatus.OK))
-                .contains(old.id() + ", which is too old"));
-    CommandRun holder = CommandRun.of(variables, "holder", "lasts");
-    if (leaderIsUpgraded) {
-      assertThat(holder.printedWith(ExitStatus.OK)).contains("lasts is held by");
-    } else {
-      assertThat(holder.printedWith(ExitStatus.FAILED)).contains("too old for this command");
-    }
   }
 
   /** What the node holds of the key, as JSON. */

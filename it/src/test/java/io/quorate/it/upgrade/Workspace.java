@@ -43,8 +43,7 @@ record Workspace(Path root, String classPath, Path pythonPath) {
     Workspace workspace = new Workspace(root, classPath, root.resolve("python/src"));
     workspace.export(release);
     if (workspace.hasTypeScript()) {
-      String project = workspace.has("typescript/src/node") ? "src/node" : "src";
-      Command.output(workspace.tsc("--project", project));
+      Command.output(workspace.tsc("--project", "src/node"));
     }
     return workspace;
   }
@@ -65,13 +64,9 @@ record Workspace(Path root, String classPath, Path pythonPath) {
     return new Workspace(root, classPath + File.pathSeparator + jar.toAbsolutePath(), pythonPath);
   }
 
-  boolean has(String path) {
-    return Files.exists(root.resolve(path));
-  }
-
-  /** Whether the release has that client, and today's is built. */
+  /** Whether today's client is built, whose compiler the release's needs too. */
   boolean hasTypeScript() {
-    return has("typescript") && TypeScript.isBuilt();
+    return TypeScript.isBuilt();
   }
 
   /** The files of a folder whose names have this ending, without those of its subfolders. */

@@ -22,8 +22,8 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Writes through the Java client, many at a time, in ways that show a retry that is executed again
- * or out of order. A write creates a key that must be absent. With lists, two writes in three
- * instead overwrite or increment a few keys.
+ * or out of order. A write creates a key that must be absent. Two writes in three instead overwrite
+ * or increment a few keys.
  */
 public final class CreateLoad implements AutoCloseable {
 
@@ -31,7 +31,8 @@ public final class CreateLoad implements AutoCloseable {
 
   private static final int HOT_KEYS = 7;
 
-  private final int kinds;
+  private static final int KINDS = 3;
+
   private final QuorateClient client;
   private final Semaphore free;
   private final Map<Integer, Revision> confirmed = new ConcurrentHashMap<>();
@@ -45,8 +46,7 @@ public final class CreateLoad implements AutoCloseable {
   private volatile boolean closed;
 
   /** Keeps up to {@code window} writes open. */
-  public CreateLoad(List<String> urls, int window, boolean withLists) {
-    this.kinds = withLists ? 3 : 1;
+  public CreateLoad(List<String> urls, int window) {
     this.client =
         QuorateClient.builder(urls.toArray(String[]::new))
             .credentials(Access.adminCredentials().forClient())
@@ -74,8 +74,8 @@ public final class CreateLoad implements AutoCloseable {
 
   private CompletableFuture<Revision> start(int number) {
     String text = Integer.toString(number);
-    int turn = number / kinds;
-    return switch (number % kinds) {
+    int turn = number / KINDS;
+    return switch (number % KINDS) {
       case 0 ->
           client
               .async()
@@ -95,7 +95,7 @@ public final class CreateLoad implements AutoCloseable {
   }
 
   private String hotKey(int number) {
-    return "hot/" + number % (kinds * HOT_KEYS);
+    return "hot/" + number % (KINDS * HOT_KEYS);
   }
 
   private boolean awaitTurn() {
@@ -129,9 +129,9 @@ public final class CreateLoad implements AutoCloseable {
       assertThat(entry.revision()).isEqualTo(confirmed.get(Integer.valueOf(entry.text())));
       found++;
     }
-    assertThat(found).isEqualTo((total + kinds - 1) / kinds);
-    for (int number = 1; kinds > 1 && number < total; number += kinds) {
-      int next = number + kinds * HOT_KEYS;
+    assertThat(found).isEqualTo((total + KINDS - 1) / KINDS);
+    for (int number = 1; number < total; number += KINDS) {
+      int next = number + KINDS * HOT_KEYS;
       if (next < total) {
         assertThat(
                 Objects.requireNonNull(confirmed.get(next))
