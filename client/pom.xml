@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>1.6.0</version>
+    <version>2.0.0</version>
   </parent>
 
   <artifactId>client</artifactId>
