@@ -76,7 +76,7 @@ FROM base AS loadgen
 RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
 USER 10001:10001
-ARG VERSION=1.6.0
+ARG VERSION=2.0.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
@@ -92,9 +92,12 @@ RUN install --directory --owner quorate --group quorate /var/lib/quorate && ln -
 # A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
 RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @/opt/quorate/lib/node.options -Xmx512m \
         -jar /opt/quorate/lib/quorate.jar node
+# Other machines reach the container's network only through a published port.
+ENV BIND_ADDRESS=0.0.0.0 DATA_DIR=/var/lib/quorate
+VOLUME /var/lib/quorate
 USER 10001:10001
 EXPOSE 8080
-ARG VERSION=1.6.0
+ARG VERSION=2.0.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \

@@ -13,7 +13,7 @@
 # this one.
 #
 # Each node keeps its data on its own volume. Confirmed writes survive when any node, or all of them, are killed. The
-# others replace a failed leader. If release 0.1 created the volumes, set FAILOVER=automatic once to enable that.
+# others replace a failed leader.
 # docker compose down keeps the volumes, down --volumes removes them, and can remove the backup's too.
 #
 # Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, LOG_LEVEL, FAILOVER, FOLLOWER_WRITES, AUDIT_PREFIXES,
@@ -60,7 +60,7 @@ x-environment: &environment
   LOG_LEVEL: "${LOG_LEVEL:-}"
   MIN_WRITE_QUORUM: "${MIN_WRITE_QUORUM:-}" # a restore needs the value of the cluster that was backed up
   FAILOVER: "${FAILOVER:-}" # empty: the cluster's stored setting
-  FOLLOWER_WRITES: "${FOLLOWER_WRITES:-redirect}"
+  FOLLOWER_WRITES: "${FOLLOWER_WRITES:-forward}"
   AUDIT_PREFIXES: "${AUDIT_PREFIXES:-}"
   # A command that lacks docker-compose.closed.yml must not serve the data of a secured cluster.
   UNSECURED_START: "${UNSECURED_START:-refuse}"
@@ -137,7 +137,6 @@ services:
       WRITE_QUORUM: "${WRITE_QUORUM:-}" # empty: 3 in a new cluster, else the stored quorum
       MIN_DELAY_MS: "${MIN_DELAY_MS:-0.1}"
       MAX_DELAY_MS: "${MAX_DELAY_MS:-1.0}"
-      FOLLOWER_WRITES: "${FOLLOWER_WRITES:-forward}" # so that port 8080 accepts all requests, whichever node leads
     ports: ["127.0.0.1:${QUORATE_PORTS:-808}0:8080"]
     volumes: ["leader:/var/lib/quorate"]
 

@@ -44,7 +44,7 @@ class Process(RealNode):
         self._clients = Path(cleanups.enter_context(tempfile.TemporaryDirectory()), "clients")
         self._accept(TOKEN)
         variables.update(BIND_ADDRESS="127.0.0.1", PORT=str(port), NODE_URL=self.url, LINK_TIMEOUT_MS="60000")
-        variables.update(AUTH_FILE=str(self._clients), CLUSTER_TOKEN="the-token-of-the-cluster")
+        variables.update(DATA_DIR="none", AUTH_FILE=str(self._clients), CLUSTER_TOKEN="the-token-of-the-cluster")
         command, environment = [*JAVA, "-jar", JAR], {**os.environ, **variables}
         process = subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         cleanups.callback(process.wait)

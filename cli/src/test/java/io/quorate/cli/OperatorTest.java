@@ -109,15 +109,17 @@ final class OperatorTest {
       "ROLE=leader", disk(0), "AUTH_FILE=" + clients, "CLUSTER_TOKEN=" + "t".repeat(16)
     };
     start(0, secured).stop();
-    start(0, "ROLE=leader", disk(0)).stop();
-    assertThatThrownBy(() -> start(0, "ROLE=leader", disk(0), "UNSECURED_START=refuse"))
+    assertThatThrownBy(() -> start(0, "ROLE=leader", disk(0)))
         .hasMessageContaining("UNSECURED_START=allow");
 
-    start(0, with(secured, "UNSECURED_START=refuse")).stop();
-    start(0, secured).stop();
+    start(0, "ROLE=leader", disk(0), "UNSECURED_START=warn").stop();
+    assertThatThrownBy(() -> start(0, "ROLE=leader", disk(0))).hasMessageContaining("AUTH_FILE");
+
+    // The mark that release 1.6 stored by default.
+    Files.writeString(files.resolve("0/secured"), "warn");
     assertThatThrownBy(() -> start(0, "ROLE=leader", disk(0))).hasMessageContaining("AUTH_FILE");
     start(0, "ROLE=leader", disk(0), "UNSECURED_START=allow").stop();
-    start(0, "ROLE=leader", disk(0), "UNSECURED_START=refuse");
+    start(0, "ROLE=leader", disk(0));
   }
 
   @Test
@@ -290,6 +292,7 @@ final class OperatorTest {
     Map<String, String> variables = new HashMap<>();
     String[] common = {
       "BIND_ADDRESS=127.0.0.1",
+      "DATA_DIR=none",
       "PORT=" + ports.get(node),
       "NODE_ID=127.0.0.1:" + ports.get(node),
       "NODE_URL=" + url(node),

@@ -41,7 +41,7 @@ final class RestoreCommandTest {
 
   @Test
   void markAndMembersSurviveABackupOfTheRestoredDirectory() {
-    EmbeddedNode secured = startSecured(disk("first"), "UNSECURED_START=refuse");
+    EmbeddedNode secured = startSecured(disk("first"));
     run(0, "put", "k", "secret");
     run(0, "backup", path("online"));
     secured.stop();
@@ -81,8 +81,7 @@ final class RestoreCommandTest {
     secured.stop();
     assertThat(run(0, "restore", path("backup"), "--data-dir", path("data"), "--json"))
         .contains("\"secured\":true");
-    assertThatThrownBy(() -> start(disk("data"), "UNSECURED_START=refuse"))
-        .hasMessageContaining("AUTH_FILE");
+    assertThatThrownBy(() -> start(disk("data"))).hasMessageContaining("AUTH_FILE");
   }
 
   @Test
@@ -100,7 +99,7 @@ final class RestoreCommandTest {
         .contains("\"secured\":false");
     assertThat(run(1, "restore", path("backup"), "--data-dir", path("data")))
         .contains("a finished restore");
-    start(disk("data"), "UNSECURED_START=refuse");
+    start(disk("data"));
     assertThat(run(0, "get", "k")).contains("value");
   }
 
@@ -127,6 +126,7 @@ final class RestoreCommandTest {
     Map<String, String> variables = new HashMap<>();
     variables.put("ROLE", "leader");
     variables.put("BIND_ADDRESS", "127.0.0.1");
+    variables.put("DATA_DIR", "none");
     variables.put("PORT", Integer.toString(port));
     variables.put("NODE_URL", url);
     variables.put("SEGMENT_BYTES", "4194304");

@@ -2,6 +2,7 @@ package io.quorate.loadgen;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.process.Launcher;
+import io.quorate.loadgen.cluster.NodeProcess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class ClusterAdvice {
     if (losesNothing) {
       lines.add("  to promote a follower, type this in another terminal:");
       lines.add("    " + promotion(next, false));
-    } else if (exited.containsKey("DATA_DIR")) {
+    } else if (!NodeProcess.IN_MEMORY.equals(exited.get("DATA_DIR"))) {
       lines.add(
           "  too few nodes are left to be sure of every write; to start one again with its data,"
               + " type this in another terminal:");

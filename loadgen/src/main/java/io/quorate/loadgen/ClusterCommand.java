@@ -18,7 +18,6 @@ import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.flags.Flags;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -60,7 +59,7 @@ final class ClusterCommand extends LoadCommand {
       paramLabel = "W",
       description =
           "followers that must confirm a write that does not specify w: a number, majority or all"
-              + " (default: majority, or with --data-dir half of the nodes)")
+              + " (default: half of the nodes, or in memory majority)")
   private @Nullable String writeQuorum;
 
   @Option(
@@ -73,8 +72,8 @@ final class ClusterCommand extends LoadCommand {
       names = "--data-dir",
       paramLabel = "DIR",
       description =
-          "keep the nodes' data in DIR/node-0 and so on, and start from the data there"
-              + " (default in memory only)")
+          "keep the nodes' data in DIR/node-0 and so on, and start from the data there;"
+              + " none: in memory only (default: DATA_DIR, or else quorate-data/cluster-PORT)")
   private @Nullable String dataDir;
 
   @Option(
@@ -88,7 +87,7 @@ final class ClusterCommand extends LoadCommand {
   @Override
   protected int call(Terminal terminal) throws CommandException {
     Topology topology = links.read(DelayRange.DEFAULT);
-    LocalCluster.Config config = config(topology);
+    LocalCluster.Config config = config(topology, terminal);
     requireFreePorts(config);
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context())) {
@@ -100,21 +99,24 @@ final class ClusterCommand extends LoadCommand {
     }
   }
 
-  private LocalCluster.Config config(Topology topology) throws CommandException {
+  private LocalCluster.Config config(Topology topology, Terminal terminal) throws CommandException {
     int count = topology.followers();
     DelayRange delays = DelayRange.of(topology);
     int leaderPort = Flags.integer("--port", port, 0, MAX_PORT - count);
     if (writeQuorum != null) {
       Flags.quorum("--write-quorum", writeQuorum, count);
     }
-    Path data = data(leaderPort);
+    Path data =
+        ClusterData.directory(
+            dataDir, terminal.variables(), Path.of("").toAbsolutePath(), leaderPort, count);
+    checkFsync(data == null);
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
     Path logs = ScratchDirectory.temporary("quorate-cluster-", "output");
     return new LocalCluster.Config(
         count, writeQuorum, delays, leaderPort, logs, variables, data, topology.zones());
   }
 
-  private @Nullable Path data(int leaderPort) throws CommandException {
+  private void checkFsync(boolean inMemory) throws CommandException {
     if (fsync != null
         && !fsync.matches("always|never")
         && !(fsync.startsWith(INTERVAL)
@@ -122,30 +124,9 @@ final class ClusterCommand extends LoadCommand {
       throw CommandException.flag(
           "--fsync", fsync, "always, never or a time such as interval:50ms");
     }
-    if (dataDir == null) {
-      if (fsync != null) {
-        throw CommandException.flag("--fsync", fsync, "nothing without --data-dir");
-      }
-      return null;
+    if (fsync != null && inMemory) {
+      throw CommandException.flag("--fsync", fsync, "nothing with --data-dir none");
     }
-    Path data = Path.of(dataDir).toAbsolutePath();
-    if (dataDir.matches("[~\"'].*") && !Files.exists(data)) {
-      throw CommandException.flag(
-          "--data-dir",
-          dataDir,
-          "a path without quotes or a leading ~, which only a shell removes");
-    }
-    if (Files.exists(data) && !Files.isDirectory(data)) {
-      throw CommandException.flag(
-          "--data-dir", dataDir, "a directory, which is created if missing");
-    }
-    if (leaderPort == LocalCluster.ANY_PORT) {
-      throw CommandException.flag(
-          "--data-dir",
-          dataDir,
-          "nothing together with --port 0: nodes must restart on the same ports");
-    }
-    return data;
   }
 
   private static void requireFreePorts(LocalCluster.Config config) throws CommandException {

@@ -83,10 +83,11 @@ final class BadInputTest {
         "swep | swep",
         "--writes 5 cluster | --writes: got it before 'cluster'",
         "cluster --port 65535 | --port: got '65535', takes",
-        "cluster --fsync always | --fsync: got 'always', takes nothing without --data-dir",
+        "cluster --data-dir none --fsync always | --fsync: got 'always', takes nothing with --data-dir none",
         "cluster --data-dir x --fsync daily | --fsync: got 'daily', takes always, never",
         "cluster --data-dir pom.xml | --data-dir: got 'pom.xml', takes a directory",
-        "cluster --data-dir x --port 0 | --data-dir: got 'x', takes nothing together with --port 0",
+        "cluster --data-dir x --port 0 | --port 0 needs --data-dir none",
+        "cluster --port 0 | --port 0 needs --data-dir none",
         "cluster --write-quorum 6 | --write-quorum: got '6', takes",
         "delays --writes 0 | --writes: got '0', takes",
       })
@@ -197,7 +198,9 @@ final class BadInputTest {
   void portInUsePrintsOneLineAndExitsWithStatus1() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
-      assertThat(run(List.of("cluster", "--followers", "1", "--port", "" + port))).isEqualTo(1);
+      assertThat(
+              run(List.of("cluster", "--data-dir=none", "--followers", "1", "--port", "" + port)))
+          .isEqualTo(1);
       assertError("port " + port + " is in use");
     }
   }

@@ -10,7 +10,15 @@ import org.junit.jupiter.api.Test;
 
 final class ClusterAdviceTest {
   private static final Map<String, String> IN_MEMORY =
-      Map.of("ROLE", "leader", "PORT", "8080", "FOLLOWER_URLS", "http://127.0.0.1:8081");
+      Map.of(
+          "ROLE",
+          "leader",
+          "PORT",
+          "8080",
+          "DATA_DIR",
+          "none",
+          "FOLLOWER_URLS",
+          "http://127.0.0.1:8081");
 
   private static final NodeUrl LEADER = new NodeUrl("127.0.0.1", 8080);
 
@@ -40,7 +48,7 @@ final class ClusterAdviceTest {
     assertThat(new ClusterAdvice("./quorate", 2).withoutLeader(followers(1), IN_MEMORY))
         .filteredOn(line -> line.startsWith("    "))
         .containsExactly(
-            "    PORT=8080 ROLE=follower ./quorate node",
+            "    DATA_DIR=none PORT=8080 ROLE=follower ./quorate node",
             "    ./quorate promote --force http://127.0.0.1:8081");
   }
 

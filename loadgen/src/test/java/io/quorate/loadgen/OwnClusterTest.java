@@ -107,7 +107,8 @@ final class OwnClusterTest {
   @Test
   void clusterRunsUntilStoppedEvenWithoutItsLeader() {
     CompletableFuture<Integer> cluster =
-        CompletableFuture.supplyAsync(() -> run("cluster", "--followers", "2", "--port", "0"));
+        CompletableFuture.supplyAsync(
+            () -> run("cluster", "--data-dir=none", "--followers", "2", "--port", "0"));
     await().atMost(LIMIT).until(() -> printed().contains("Ctrl-C stops the cluster"));
     assertThat(printed())
         .containsPattern("leader +http://127.0.0.1:\\d+")

@@ -25,6 +25,7 @@ import io.quorate.log.storage.DirectoryOwner;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.BackupMembers;
+import io.quorate.node.config.DiskVariables;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.EnvironmentFile;
 import io.quorate.node.config.InlineComment;
@@ -223,7 +224,10 @@ final class RestoreCommand implements Subcommand {
   }
 
   static @Nullable Path configuredDataDirectory(Terminal terminal) {
-    return new Environment(terminal.variables()).get(Variable.DATA_DIR).map(Path::of).orElse(null);
+    Environment environment = new Environment(terminal.variables());
+    return DiskVariables.isInMemory(environment)
+        ? null
+        : environment.get(Variable.DATA_DIR).map(Path::of).orElse(null);
   }
 
   static String describe(SnapshotFile.Summary summary) {

@@ -26,7 +26,7 @@ record Addresses(String id, String listening, String forNodes, String forClients
    * @param port the port that the node listens on
    */
   static Addresses of(NodeConfig config, int port) {
-    String bound = host(config.bindAddress()) + ":" + port;
+    String bound = host(config.bindAddress().host()) + ":" + port;
     String id = config.nodeId().orElse(bound);
     boolean encrypted = config.credentials().tls() == Credentials.Tls.REQUIRED;
     String scheme = encrypted ? "https://" : "http://";

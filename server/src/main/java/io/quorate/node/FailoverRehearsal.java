@@ -121,9 +121,9 @@ final class FailoverRehearsal {
     abandonIfCancelled();
     String url = url(port);
     String cluster = String.join(",", PORTS.stream().map(FailoverRehearsal::url).toList());
-    // Only nodes with a DATA_DIR hold elections. Nothing opens this one.
+    // Nothing opens the default data directory.
     Map<String, String> variables =
-        Map.of("CLUSTER_URLS", cluster, "NODE_URL", url, "DATA_DIR", "unused", "LEASE_MS", "300");
+        Map.of("CLUSTER_URLS", cluster, "NODE_URL", url, "LEASE_MS", "300");
     NodeConfig config = NodeConfig.read(new Environment(variables));
     Identity identity =
         new Identity(url, url, url, config.clusterUrls(), "local", port, System.nanoTime());

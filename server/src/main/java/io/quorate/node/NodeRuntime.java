@@ -24,6 +24,7 @@ import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.logging.NodeLogContext;
 import io.quorate.memory.NodeMemory;
+import io.quorate.node.config.BindAddress;
 import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
@@ -173,7 +174,11 @@ final class NodeRuntime {
       if (credentials.tls() != Credentials.Tls.OFF) {
         LOG.info("TLS is {}, provided by {}", credentials.tls(), Credentials.tlsProvider());
       }
-      SecurityWarnings.warning(config.bindAddress(), credentials.status()).ifPresent(LOG::warn);
+      if (config.bindAddress().isConfined()) {
+        LOG.info("other machines cannot connect: {}", BindAddress.CONFINED);
+      }
+      SecurityWarnings.warning(config.bindAddress().host(), credentials.status())
+          .ifPresent(LOG::warn);
       return node;
     } catch (CannotStartException | InvalidVariableException failure) {
       close(loops);
@@ -406,7 +411,7 @@ final class NodeRuntime {
       NodeConfig config, Transport transport, EventLoopGroup loops, HttpServer http)
       throws CannotStartException {
     ChannelFuture bound =
-        http.bind(loops, transport.serverChannel(), config.bindAddress(), config.port())
+        http.bind(loops, transport.serverChannel(), config.bindAddress().host(), config.port())
             .awaitUninterruptibly();
     if (bound.isSuccess()) {
       return bound.channel();
@@ -414,7 +419,7 @@ final class NodeRuntime {
     close(loops);
     throw new CannotStartException(
         "BIND_ADDRESS and PORT: cannot listen on "
-            + HttpUrl.inUrl(config.bindAddress())
+            + HttpUrl.inUrl(config.bindAddress().host())
             + ":"
             + config.port()
             + ": "

@@ -158,7 +158,7 @@ public final class NodeDriver {
     this.localReplica = new LocalReplica(loop, core, this::refreshRole);
     // A secured node without a disk has no stored mark, but its backups need one.
     UnsecuredStart mark =
-        credentials.authenticatesClients() ? UnsecuredStart.WARN : UnsecuredStart.ALLOW;
+        credentials.authenticatesClients() ? UnsecuredStart.REFUSE : UnsecuredStart.ALLOW;
     this.export =
         new StateExport(
             loop, core, nodeSettings.initialMinimum(), mark.atLeast(persistence.unsecuredStart()));

@@ -180,7 +180,7 @@ final class CommandsTest {
   void adviceNamesTheOneCause(boolean tls, String host, boolean trusted, String advice)
       throws Exception {
     new TestAuthority("ca").write(directory, "node");
-    variables.putAll(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "ROLE", "leader"));
+    variables.putAll(Map.of("DATA_DIR", "none", "PORT", "0", "ROLE", "leader"));
     variables.put("QUORATE_CA", trusted ? directory + "/ca.pem" : "");
     if (tls) {
       variables.put("TLS_CERT", directory + "/cert.pem");

@@ -22,7 +22,8 @@ final class LocalNodes implements AutoCloseable {
   private final List<NodeRuntime> running = new ArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final Map<String, String> common =
-      new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
+      new HashMap<>(
+          Map.of("BIND_ADDRESS", "127.0.0.1", "DATA_DIR", "none", "PORT", "0", "TRANSPORT", "nio"));
 
   /** Sets a variable for the nodes that start from now on. */
   LocalNodes set(String name, String value) {

@@ -33,7 +33,6 @@ class NodeConfigTest {
     NodeConfig config = NodeConfig.read(new Environment(Map.of()));
     assertThat(config.role()).isEqualTo(Role.FOLLOWER);
     assertThat(config.port()).isEqualTo(8080);
-    assertThat(config.bindAddress()).isEqualTo("0.0.0.0");
     assertThat(config.settings().writeTimeoutNanos()).isEqualTo(TimeUnit.SECONDS.toNanos(5));
   }
 
@@ -80,7 +79,7 @@ class NodeConfigTest {
 
   @Test
   void nodeWithoutADataDirectoryKeepsItsDataInMemory() throws InvalidVariableException {
-    NodeConfig config = leader();
+    NodeConfig config = leader("DATA_DIR", "none");
     assertThat(config.dataDirectory()).isEmpty();
     assertThat(NodeLauncher.describePersistence(config))
         .startsWith("keeps its data in memory only: ");
@@ -402,10 +401,10 @@ class NodeConfigTest {
 
   @Test
   void spareNeedsADisk() {
-    assertThatThrownBy(() -> NodeConfig.read(new Environment(Map.of("SPARE_FOR", "http://a:1"))))
+    assertThatThrownBy(() -> leader("SPARE_FOR", "http://a:1", "DATA_DIR", "none"))
         .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("SPARE_FOR: got \"http://a:1\"; takes ")
-        .hasMessageEndingWith("only with DATA_DIR");
+        .hasMessageEndingWith("not with DATA_DIR=none");
   }
 
   private static void assertClusterRefused(String urls, Map<String, String> others) {
@@ -418,11 +417,14 @@ class NodeConfigTest {
   }
 
   private static NodeConfig member(String url, String cluster) throws InvalidVariableException {
-    return NodeConfig.read(new Environment(Map.of("NODE_URL", url, "CLUSTER_URLS", cluster)));
+    return NodeConfig.read(
+        new Environment(
+            Map.of("BIND_ADDRESS", "0.0.0.0", "NODE_URL", url, "CLUSTER_URLS", cluster)));
   }
 
   private static NodeConfig leader(String... pairs) throws InvalidVariableException {
     Map<String, String> values = new HashMap<>(Map.of("ROLE", "leader", "FOLLOWER_URLS", FIVE));
+    values.put("BIND_ADDRESS", "0.0.0.0");
     for (int i = 0; i < pairs.length; i += 2) {
       values.put(pairs[i], pairs[i + 1]);
     }

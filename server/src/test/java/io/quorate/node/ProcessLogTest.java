@@ -96,7 +96,7 @@ final class ProcessLogTest {
         .putAll(
             Map.of(
                 "ROLE", "leader",
-                "BIND_ADDRESS", "127.0.0.1",
+                "DATA_DIR", "none",
                 "PORT", "0",
                 "TRANSPORT", "nio",
                 "EXIT_ON_STDIN_CLOSE", "true"));

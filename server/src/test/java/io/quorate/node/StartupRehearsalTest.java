@@ -37,7 +37,7 @@ final class StartupRehearsalTest {
   @Test
   void nodeWithoutElectionsDoesNotWait() throws InvalidVariableException {
     assertThat(appliesWith(Map.of("FAILOVER", "manual"))).isFalse();
-    assertThat(appliesWith(Map.of("DATA_DIR", ""))).isFalse();
+    assertThat(appliesWith(Map.of("DATA_DIR", "none"))).isFalse();
   }
 
   @Test
@@ -58,6 +58,7 @@ final class StartupRehearsalTest {
 
   private boolean appliesWith(Map<String, String> settings) throws InvalidVariableException {
     Map<String, String> variables = new HashMap<>(settings);
+    variables.put("BIND_ADDRESS", "0.0.0.0");
     variables.putIfAbsent("DATA_DIR", data.toString());
     return StartupRehearsal.appliesTo(NodeConfig.read(new Environment(variables)));
   }

@@ -31,7 +31,7 @@ final class RollbackImportTest {
   private final String url = "http://127.0.0.1:" + port;
   private final EmbeddedNode node =
       EmbeddedNode.start(
-          Map.of("ROLE", "leader", "BIND_ADDRESS", "127.0.0.1", "PORT", Integer.toString(port)));
+          Map.of("ROLE", "leader", "DATA_DIR", "none", "PORT", Integer.toString(port)));
   private final QuorateClient client = QuorateClient.connect(url);
   private final List<String> lines = new ArrayList<>();
 

@@ -57,8 +57,8 @@ final class Store implements AutoCloseable {
             Map.of(
                 "ROLE",
                 "leader",
-                "BIND_ADDRESS",
-                "127.0.0.1",
+                "DATA_DIR",
+                "none",
                 "PORT",
                 Integer.toString(port),
                 "BACKLOG_BYTES",

@@ -37,6 +37,7 @@ final class BadInputIT {
     Map<String, String> variables = new HashMap<>();
     variables.put("ROLE", "leader");
     variables.put("PORT", "0");
+    variables.put("DATA_DIR", "none");
     variables.put("FOLLOWER_URLS", "http://127.0.0.1:1,http://127.0.0.1:2");
     variables.put("MIN_DELAY_MS", "0.1");
     variables.put("MAX_DELAY_MS", "1");
@@ -58,8 +59,8 @@ final class BadInputIT {
             Map.of(
                 "ROLE",
                 "leader",
-                "BIND_ADDRESS",
-                "127.0.0.1",
+                "DATA_DIR",
+                "none",
                 "PORT",
                 itself.substring(itself.lastIndexOf(':') + 1),
                 "FOLLOWER_URLS",
@@ -87,7 +88,7 @@ final class BadInputIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
 
-      JarRun run = JarRun.of(Jars.SERVER, Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", port));
+      JarRun run = JarRun.of(Jars.SERVER, Map.of("DATA_DIR", "none", "PORT", port));
 
       assertOneLine(run, 1);
       assertThat(run.err())

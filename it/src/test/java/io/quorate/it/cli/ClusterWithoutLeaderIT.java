@@ -30,7 +30,7 @@ final class ClusterWithoutLeaderIT {
   @Timeout(120)
   void printedCommandPromotesAFollower() throws Exception {
     withCluster(
-        List.of("--port=0"),
+        List.of("--port=0", "--data-dir=none"),
         (cluster, lines) -> {
           awaitLine("failover    manual", lines);
           awaitLine("Ctrl-C", lines);

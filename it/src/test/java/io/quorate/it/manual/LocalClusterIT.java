@@ -100,7 +100,7 @@ final class LocalClusterIT {
     assertThat(members()).hasSize(nodes);
 
     Terminal newNode = workstation.open();
-    workstation.startNode(newNode, ShellBlock.of(MEMBERSHIP, "node-6"), 6);
+    workstation.startNode(newNode, ShellBlock.of(MEMBERSHIP, "PORT=8086"), 6);
     terminal.run(add);
     terminal.run(ShellBlock.of(MEMBERSHIP, "--remove"));
     assertThat(members()).hasSize(nodes).contains(follower(6)).doesNotContain(follower(2));

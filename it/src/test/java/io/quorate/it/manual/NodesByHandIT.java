@@ -37,6 +37,7 @@ final class NodesByHandIT {
     for (int node = 0; node < 3; node++) {
       Terminal machine = terminalOfNode(node);
       machine.type("cd \"$(mktemp -d)\"");
+      machine.replacing("BIND_ADDRESS=0.0.0.0", "BIND_ADDRESS=127.0.0.1");
       machine.replacing("NODE_URL=http://10.0.0.1:8080", "NODE_URL=" + workstation.url(node));
       for (int member = 0; member < 3; member++) {
         machine.replacing("http://10.0.0." + (member + 1) + ":8080", workstation.url(member));

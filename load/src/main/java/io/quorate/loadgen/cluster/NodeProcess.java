@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread at a time may start or stop it, and any may observe it.
  */
 public final class NodeProcess implements AutoCloseable {
+  /** The value of DATA_DIR for a node without a disk. */
+  public static final String IN_MEMORY = "none";
+
   private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)\\s");
   private static final int MAX_LAST_LINE_BYTES = 16 << 10;
   private static final Duration POLL = Duration.ofMillis(50);
@@ -92,8 +95,8 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Starts the process, and does not wait. A node binds to loopback unless a variable says
-   * otherwise.
+   * Starts the process, and does not wait. A node binds to loopback and keeps its data in memory,
+   * unless a variable says otherwise.
    *
    * @param variables its environment, beside the {@link #inheritedVariables()}
    * @param log receives the output of all its runs; no other process may write there
@@ -111,6 +114,7 @@ public final class NodeProcess implements AutoCloseable {
       throws CommandException {
     Map<String, String> own = new HashMap<>(variables);
     own.putIfAbsent("BIND_ADDRESS", LoopbackPort.HOST);
+    own.putIfAbsent("DATA_DIR", IN_MEMORY);
     Map<String, String> all = new HashMap<>(inheritedVariables());
     all.put("EXIT_ON_STDIN_CLOSE", "true");
     all.putAll(own);

@@ -54,14 +54,10 @@ final class AccessVariables {
         accounts.orElse(null));
   }
 
-  static Optional<UnsecuredStart> unsecuredStart(Environment environment)
-      throws InvalidVariableException {
-    Optional<String> given = environment.get(Variable.UNSECURED_START);
-    Optional<UnsecuredStart> policy = given.flatMap(UnsecuredStart::parse);
-    if (given.isPresent() && policy.isEmpty()) {
-      throw new InvalidVariableException(Variable.UNSECURED_START, given.get());
-    }
-    return policy;
+  static UnsecuredStart unsecuredStart(Environment environment) throws InvalidVariableException {
+    String text = environment.text(Variable.UNSECURED_START);
+    return UnsecuredStart.parse(text)
+        .orElseThrow(() -> new InvalidVariableException(Variable.UNSECURED_START, text));
   }
 
   static AuditPrefixes auditPrefixes(Environment environment) throws InvalidVariableException {

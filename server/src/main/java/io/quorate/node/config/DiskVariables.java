@@ -4,10 +4,17 @@ import io.quorate.command.Durations;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
 import io.quorate.peer.link.BatchLane;
+import java.nio.file.Path;
 import java.util.Optional;
 
-/** Parses the variables for the log. */
+/** Parses the variables for the data directory and the log. */
 public final class DiskVariables {
+
+  /** The value of DATA_DIR that keeps a node's data in memory only. */
+  private static final String MEMORY = "none";
+
+  /** Contains the default data directories, below the working directory. */
+  private static final String DEFAULT_PARENT = "quorate-data";
 
   static final int VALUE_BYTES_LIMIT = 16 << 20;
 
@@ -17,6 +24,33 @@ public final class DiskVariables {
   private static final long MAX_FSYNC_INTERVAL_MILLIS = 60_000;
 
   private DiskVariables() {}
+
+  /** Whether DATA_DIR chooses memory. */
+  public static boolean isInMemory(Environment environment) {
+    return environment.get(Variable.DATA_DIR).filter(MEMORY::equalsIgnoreCase).isPresent();
+  }
+
+  /**
+   * The data directory; empty for memory. The default is named after the port, which differs
+   * between the nodes of one machine, and stays the same when a node restarts.
+   */
+  static Optional<Path> directory(Environment environment, int port)
+      throws InvalidVariableException {
+    if (isInMemory(environment)) {
+      return Optional.empty();
+    }
+    Optional<Path> given = environment.path(Variable.DATA_DIR);
+    if (given.isPresent()) {
+      return given;
+    }
+    if (port == 0) {
+      throw InvalidVariableException.unset(
+          Variable.DATA_DIR,
+          "with PORT=0 a restart would not find the default directory;"
+              + " name a directory, or set DATA_DIR=none to keep the data in memory only");
+    }
+    return Optional.of(Path.of(DEFAULT_PARENT, "port-" + port).toAbsolutePath());
+  }
 
   static LogSettings log(Environment environment, long queueBytes) throws InvalidVariableException {
     String fsync = environment.text(Variable.FSYNC);

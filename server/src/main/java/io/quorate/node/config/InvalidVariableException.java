@@ -16,7 +16,16 @@ public final class InvalidVariableException extends Exception {
   }
 
   InvalidVariableException(Variable variable, String got, String accepts) {
-    super(variable.name() + ": got \"" + oneLine(got) + "\"; takes " + accepts);
+    this(variable.name() + ": got \"" + oneLine(got) + "\"; takes " + accepts);
+  }
+
+  private InvalidVariableException(String message) {
+    super(message);
+  }
+
+  /** The default of a variable does not fit the other variables. */
+  static InvalidVariableException unset(Variable variable, String conflict) {
+    return new InvalidVariableException(variable.name() + ": is not set, and " + conflict);
   }
 
   private static String oneLine(String text) {

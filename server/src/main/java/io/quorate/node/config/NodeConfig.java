@@ -16,14 +16,13 @@ import io.quorate.logging.LogFormat;
 import io.quorate.memory.MemoryPlan;
 import io.quorate.replication.api.Role;
 import java.math.BigDecimal;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a node.
@@ -47,13 +46,13 @@ import java.util.concurrent.TimeUnit;
  *     redirects clients
  * @param dataDirectory empty: in memory only
  * @param credentials the certificates and tokens that this node presents and accepts
- * @param unsecuredStart empty: the stored policy
+ * @param unsecuredStart what this node does with secured data if it has no AUTH_FILE
  * @param compareInterval the pause between background comparisons of the replicas; zero for none
  * @param stopTimeout how long each step of a graceful stop may take
  */
 public record NodeConfig(
     Role role,
-    String bindAddress,
+    BindAddress bindAddress,
     int port,
     Optional<String> nodeId,
     String zone,
@@ -79,7 +78,7 @@ public record NodeConfig(
     int linkConnections,
     HttpOptions http,
     Credentials.Settings credentials,
-    Optional<UnsecuredStart> unsecuredStart,
+    UnsecuredStart unsecuredStart,
     int eventLoops,
     String transport,
     Duration compareInterval,
@@ -138,11 +137,14 @@ public record NodeConfig(
             || (role == Role.FOLLOWER && environment.get(Variable.ROLE).isPresent());
     checkLogging(environment);
     MemoryPlan memory = MemoryVariables.plan(environment);
+    int port = (int) environment.number(Variable.PORT, 0, 0xffff);
+    Optional<String> nodeId = nodeId(environment);
+    List<HttpUrl> peers = Stream.of(cluster, followerUrls, spareFor).flatMap(List::stream).toList();
     return new NodeConfig(
         role,
-        bindAddress(environment),
-        (int) environment.number(Variable.PORT, 0, 0xffff),
-        nodeId(environment),
+        BindAddress.read(environment, peers),
+        port,
+        nodeId,
         zone(environment, Variable.ZONE),
         environment.nodeUrl(Variable.NODE_URL),
         environment.clientUrl(Variable.ADVERTISE_URL),
@@ -161,7 +163,7 @@ public record NodeConfig(
         availability(environment),
         automaticFailover(environment),
         environment.flag(Variable.FOLLOWER_WRITES, "forward", "redirect"),
-        environment.path(Variable.DATA_DIR),
+        DiskVariables.directory(environment, port),
         DiskVariables.log(environment, memory.logQueueBytes()),
         (int) environment.number(Variable.LINK_CONNECTIONS, 1, 256),
         HttpVariables.http(environment),
@@ -203,7 +205,7 @@ public record NodeConfig(
 
   private static List<HttpUrl> spareFor(Environment environment) throws InvalidVariableException {
     List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Followers.MAX + 1);
-    if (!urls.isEmpty() && environment.path(Variable.DATA_DIR).isEmpty()) {
+    if (!urls.isEmpty() && DiskVariables.isInMemory(environment)) {
       throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
     return urls;
@@ -239,16 +241,6 @@ public record NodeConfig(
     return HttpUrl.parse("http://" + id)
         .filter(url -> url.isNodeUrl() && url.port() > 0)
         .isPresent();
-  }
-
-  private static String bindAddress(Environment environment) throws InvalidVariableException {
-    String address = environment.text(Variable.BIND_ADDRESS);
-    try {
-      InetAddress.getByName(address);
-      return address;
-    } catch (UnknownHostException unknown) {
-      throw new InvalidVariableException(Variable.BIND_ADDRESS, address);
-    }
   }
 
   /**
@@ -362,7 +354,7 @@ public record NodeConfig(
         Math.min(
             Math.min(linkTimeoutNanos, readLeaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,
             MAX_HEARTBEAT_NANOS);
-    return environment.get(Variable.DATA_DIR).isEmpty()
+    return DiskVariables.isInMemory(environment)
         ? nanos
         : Math.min(nanos, availability(environment).shortReadLeaseNanos() / 2);
   }
@@ -382,7 +374,7 @@ public record NodeConfig(
       return Optional.empty();
     }
     boolean automatic = given.get().equalsIgnoreCase("automatic");
-    boolean durable = environment.path(Variable.DATA_DIR).isPresent();
+    boolean durable = !DiskVariables.isInMemory(environment);
     if (automatic ? !durable : !given.get().equalsIgnoreCase("manual")) {
       throw new InvalidVariableException(Variable.FAILOVER, given.get());
     }

@@ -75,6 +75,14 @@ public final class StoredMembers {
     if (restored) {
       return Optional.empty();
     }
+    String storedUrl = stored.urls().get(stored.self());
+    if (config.bindAddress().isConfined() && !others.isEmpty() && !isLoopback(storedUrl)) {
+      return Optional.of(
+          "BIND_ADDRESS: is not set, and the other members reach this node at "
+              + storedUrl
+              + ", but "
+              + BindAddress.CONFINED);
+    }
     // A URL derived from the host name may be the same on all machines.
     String misplaced = config.nodeUrl().isPresent() ? stored.addressConflict(nodeUrl) : null;
     if (misplaced != null) {
@@ -103,6 +111,10 @@ public final class StoredMembers {
               : "the stored list applies, because the membership has been changed; to move all nodes, take a backup and restore it at the new addresses");
     }
     return Optional.empty();
+  }
+
+  private static boolean isLoopback(String url) {
+    return HttpUrl.parse(url).filter(BindAddress::isLoopback).isPresent();
   }
 
   /** After a membership change, the stored URLs apply with their schemes. */

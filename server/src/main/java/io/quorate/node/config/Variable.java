@@ -12,9 +12,12 @@ public enum Variable {
   ROLE(
       "follower",
       "leader or follower",
-      "role at the first start; with DATA_DIR, later starts use the role that the node last had"),
+      "role at the first start; with a disk, later starts use the role that the node last had"),
   PORT("8080", "0 to 65535", "port to listen on; 0 picks a free one"),
-  BIND_ADDRESS("0.0.0.0", "an IP address or a host name", "address to listen on"),
+  BIND_ADDRESS(
+      "loopback; 0.0.0.0 with AUTH_FILE, and in the image",
+      "an IP address or a host name",
+      "address to listen on"),
   NODE_ID(
       "host:port",
       "host:port; if NODE_URL is set, 1 to 255 printable ASCII characters",
@@ -36,7 +39,7 @@ public enum Variable {
       "all nodes of a new cluster; give every node the same list; the first node in it is the first leader"),
   SPARE_FOR(
       "none",
-      "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
+      "up to 64 different http or https URLs without a path, comma-separated; not with DATA_DIR=none",
       "makes this node a spare, which replaces a failed member; lists nodes of the cluster to monitor"),
   FALLBACK_SUFFIX(
       "none",
@@ -47,12 +50,12 @@ public enum Variable {
       "auto",
       "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",
       "followers that must acknowledge a write that does not specify w; auto is half of the nodes"
-          + " in a new cluster with DATA_DIR, the stored value in an existing one, and majority without DATA_DIR"),
+          + " in a new cluster, the stored value in an existing one, and majority with DATA_DIR=none"),
   MIN_WRITE_QUORUM(
       "auto",
       "auto, or 1 to the number of followers, at most 63",
       "lowest w above 0 that a write may request in a new cluster; must be the same on all nodes and"
-          + " at every start; auto accepts every w, and with DATA_DIR lets any minority of the nodes fail"),
+          + " at every start; auto accepts every w, and with disks lets any minority of the nodes fail"),
   ZONE(
       "none",
       ZoneSettings.NAMES,
@@ -89,8 +92,8 @@ public enum Variable {
       "0 to 604800000",
       "pause between the leader's background comparisons of all replicas; 0 turns them off"),
   FAILOVER(
-      "the stored value; automatic in a new cluster with DATA_DIR, otherwise manual",
-      "automatic, only with DATA_DIR, or manual",
+      "the stored value; automatic in a new cluster, and manual with DATA_DIR=none",
+      "manual, or automatic unless DATA_DIR is none",
       "automatic: the nodes elect a new leader when theirs is lost; manual: an operator promotes"
           + " one"),
   FOLLOWER_WRITES(
@@ -101,8 +104,8 @@ public enum Variable {
   LINK_CONNECTIONS(
       "8", "1 to 256", "concurrent requests to a follower with injected delay or behind a proxy"),
   DATA_DIR(
-      "none: data is in memory only",
-      "a directory that is empty, does not exist yet, or belongs to this node",
+      "quorate-data/port-PORT in the working directory; /var/lib/quorate in the image",
+      "a directory that is empty, does not exist yet, or belongs to this node; or none, for memory only",
       "where this node keeps its data"),
   FSYNC(
       "always",
@@ -198,8 +201,8 @@ public enum Variable {
           + " CLUSTER_TOKEN",
       "the clients and their roles; read again when it changes"),
   UNSECURED_START(
-      "the value stored in DATA_DIR, or warn",
-      "warn, refuse or allow",
+      "refuse",
+      "refuse, warn or allow",
       "what a node does if it starts without AUTH_FILE, but its data was previously protected by one"),
   AUDIT_PREFIXES(
       "none",

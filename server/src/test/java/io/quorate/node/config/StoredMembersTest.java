@@ -59,8 +59,24 @@ final class StoredMembersTest {
     assertThat(refusal(CLUSTER + " NODE_URL=http://b:1")).contains("single-node cluster");
   }
 
+  @Test
+  void memberThatOtherMachinesReachDoesNotStartOnLoopbackUnnoticed() throws Exception {
+    state.storeMembership(new Membership(List.of("http://b:1", "http://a:1"), 0, 0, 0, 0));
+
+    assertThat(refusal("ROLE=follower BIND_ADDRESS="))
+        .startsWith("BIND_ADDRESS: ")
+        .contains("http://b:1");
+    assertThat(refusal("ROLE=follower")).isEmpty();
+  }
+
+  @Test
+  void singleNodeMovesToLoopback() throws Exception {
+    assertThat(refusal("ROLE=leader BIND_ADDRESS=")).isEmpty();
+  }
+
   private String refusal(String variables) throws InvalidVariableException {
-    Map<String, String> values = new HashMap<>(Map.of("DATA_DIR", "data"));
+    Map<String, String> values =
+        new HashMap<>(Map.of("DATA_DIR", "data", "BIND_ADDRESS", "0.0.0.0"));
     for (String variable : variables.split(" ", -1)) {
       String[] parts = variable.split("=", 2);
       values.put(parts[0], parts[1]);

@@ -9,14 +9,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code secured} of a data directory, which a node with AUTH_FILE writes, and a restore
- * of its backup. It contains one {@link UnsecuredStart} as a word of ASCII. Earlier releases ignore
- * it.
+ * of its backup. It contains one {@link UnsecuredStart} as a word of ASCII. Every word but {@code
+ * allow} marks the data as secured.
  */
 public final class SecuredFile {
 
@@ -32,18 +31,15 @@ public final class SecuredFile {
    * Marks the data of a secured node, or applies the policy to a node that is no longer secured.
    *
    * @param secured whether this node has AUTH_FILE
-   * @param configured takes precedence over the stored policy
    * @return the mark that the data now has
    */
   public static UnsecuredStart check(
-      DataDirectory directory, boolean secured, Optional<UnsecuredStart> configured)
+      DataDirectory directory, boolean secured, UnsecuredStart policy)
       throws RefusedException, IOException {
     UnsecuredStart stored = read(directory.storage());
-    UnsecuredStart policy = configured.orElse(stored);
     if (secured) {
-      UnsecuredStart mark = policy.atLeast(UnsecuredStart.WARN);
-      store(directory, stored, mark);
-      return mark;
+      store(directory, stored, UnsecuredStart.REFUSE);
+      return UnsecuredStart.REFUSE;
     }
     if (stored == UnsecuredStart.ALLOW || policy == UnsecuredStart.ALLOW) {
       store(directory, stored, UnsecuredStart.ALLOW);

@@ -29,7 +29,7 @@ final class ApplicationCheck {
 
   /** Checks the results of a batch that gets all keys of the applications. */
   void audit(Ledger ledger, List<Results.Found> found) {
-    // Not promised: "Without DATA_DIR, revisions can repeat". A stale read then passes its check.
+    // Not promised: "With DATA_DIR=none, revisions can repeat". A stale read then passes its check.
     boolean revisionsRepeat = !world.plan.durable() && world.oracle.hasDuplicateEpochs();
     if (!world.transactionClients.runsApplications
         || ledger.mayHaveLostWrites()

@@ -150,8 +150,8 @@ final class LeaseCheck {
 
   /**
    * Whether the value was inherited from another branch. Not promised: "A forced promotion can lose
-   * any write that only the missing nodes hold, including the end of a lease", and "Without
-   * DATA_DIR, nothing is on disk".
+   * any write that only the missing nodes hold, including the end of a lease", and "With
+   * DATA_DIR=none, nothing is on disk".
    */
   private static boolean mayHaveLostItsEnd(ClientWrite value, Ledger ledger) {
     return !value.ledger.sharesBranchWith(ledger);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * missing nodes may continue the old one. Every promise holds between the leaderships of one
  * branch. Not promised: "A forced promotion can lose any write that only the missing nodes hold",
  * and "The missing nodes may have a leader of their own". Without disks, each election starts a
- * branch: "Without DATA_DIR, nothing is on disk".
+ * branch: "With DATA_DIR=none, nothing is on disk".
  *
  * @param branch the first leadership of the branch; {@link Leadership#NONE} for the original one
  * @param parent the leadership whose state the candidate took; null if no such state is known

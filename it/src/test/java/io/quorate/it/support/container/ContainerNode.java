@@ -107,8 +107,8 @@ public final class ContainerNode implements NodeHandle {
               Hardening.apply(create, endpoint.port(), endpoint.hostPort(), memoryBytes);
               Hardening.mount(create, volume == null ? null : volume.name(), shared);
             });
-    if (volume != null) {
-      next.withEnv("DATA_DIR", EngineVolume.MOUNT_PATH);
+    if (volume == null) {
+      next.withEnv("DATA_DIR", "none");
     }
     container = next;
     ContainerEngine.create(

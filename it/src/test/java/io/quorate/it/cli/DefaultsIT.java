@@ -1,0 +1,95 @@
+package io.quorate.it.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.command.process.Launcher;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.Jars;
+import io.quorate.it.support.util.PortBlock;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes and clusters that are given neither a directory nor an address. */
+@Timeout(180)
+final class DefaultsIT {
+  private final int port = PortBlock.next(10);
+  private final List<Process> started = new ArrayList<>();
+  @TempDir private Path directory;
+
+  @AfterEach
+  void stop() {
+    started.forEach(Launcher::killTree);
+  }
+
+  @Test
+  void twoNodesInOneDirectoryListenOnLoopbackAndEachKeepsItsData() throws InterruptedException {
+    Process first = startNode(port);
+    startNode(port + 1);
+    write(port, "first");
+    write(port + 1, "second");
+    assertThat(directory.resolve("0.log")).content().contains("listening on " + url(port));
+
+    first.destroy();
+    first.waitFor();
+    startNode(port);
+
+    assertHas(port, "first");
+    assertHas(port + 1, "second");
+  }
+
+  @Test
+  void clusterKeepsItsData() throws InterruptedException {
+    Process cluster = startCluster();
+    write(port, "kept");
+
+    cluster.destroy();
+    cluster.waitFor();
+    startCluster();
+
+    assertHas(port, "kept");
+  }
+
+  private Process startNode(int at) {
+    return start(Jars.SERVER, Map.of("ROLE", "leader", "PORT", Integer.toString(at)));
+  }
+
+  private Process startCluster() {
+    return start(Jars.LOADGEN, Map.of(), "cluster", "--followers=1", "--port=" + port);
+  }
+
+  private Process start(Path jar, Map<String, String> variables, String... arguments) {
+    List<String> command =
+        new ArrayList<>(List.of(Jars.java(), "-Xmx256m", "-jar", jar.toString()));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder =
+        Jars.builder(command, variables)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve(started.size() + ".log").toFile());
+    Process process = Command.start(builder);
+    started.add(process);
+    return process;
+  }
+
+  private static void write(int at, String value) {
+    NodeClient client = new NodeClient(url(at));
+    Eventually.asserted(() -> assertThat(client.put("key", value, "").status()).isEqualTo(200));
+  }
+
+  private static void assertHas(int at, String value) {
+    NodeClient client = new NodeClient(url(at));
+    Eventually.asserted(() -> assertThat(client.value("key", "")).contains(value));
+  }
+
+  private static String url(int at) {
+    return "http://127.0.0.1:" + at;
+  }
+}

@@ -1,0 +1,82 @@
+package io.quorate.loadgen;
+
+import io.quorate.command.CommandException;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the folder in which the nodes of {@code quorate cluster} keep their data. */
+final class ClusterData {
+  private static final String FLAG = "--data-dir";
+  private static final String VARIABLE = "DATA_DIR";
+
+  /** In a default folder: with how many followers its cluster was created, as a decimal number. */
+  private static final String FOLLOWERS_FILE = "followers";
+
+  private ClusterData() {}
+
+  /**
+   * The absolute path of the folder; null for memory.
+   *
+   * @param flag the value of {@code --data-dir}, which takes precedence over the variable
+   * @param workingDirectory contains the default folder
+   */
+  static @Nullable Path directory(
+      @Nullable String flag,
+      Map<String, String> variables,
+      Path workingDirectory,
+      int leaderPort,
+      int followers)
+      throws CommandException {
+    String given = flag != null ? flag : variables.getOrDefault(VARIABLE, "").strip();
+    if (given.equalsIgnoreCase(NodeProcess.IN_MEMORY)) {
+      return null;
+    }
+    if (leaderPort == LocalCluster.ANY_PORT) {
+      throw CommandException.badUsage(
+          "--port 0 needs --data-dir none, because nodes with data must restart on the same ports");
+    }
+    if (given.isEmpty()) {
+      Path data = workingDirectory.resolve(Path.of("quorate-data", "cluster-" + leaderPort));
+      requireSameFollowers(data, followers);
+      return data;
+    }
+    String source = flag != null ? FLAG : VARIABLE;
+    Path data = workingDirectory.resolve(given);
+    if (given.matches("[~\"'].*") && !Files.exists(data)) {
+      throw CommandException.flag(
+          source, given, "a path without quotes or a leading ~, which only a shell removes");
+    }
+    if (Files.exists(data) && !Files.isDirectory(data)) {
+      throw CommandException.flag(source, given, "a directory, which is created if missing");
+    }
+    return data;
+  }
+
+  /** Nodes keep their stored members, so a cluster of another size would never become ready. */
+  private static void requireSameFollowers(Path data, int followers) throws CommandException {
+    Path file = data.resolve(FOLLOWERS_FILE);
+    String wanted = Integer.toString(followers);
+    try {
+      if (!Files.exists(file) || !Files.exists(data.resolve("node-0"))) {
+        Files.createDirectories(data);
+        Files.writeString(file, wanted);
+      }
+      String stored = Files.readString(file).strip();
+      if (!stored.equals(wanted)) {
+        throw CommandException.badUsage(
+            data
+                + " has the data of a cluster with --followers "
+                + stored
+                + "; give that flag, delete the folder, or give another --data-dir, such as none for memory");
+      }
+    } catch (IOException unusable) {
+      throw CommandException.failed(
+          "cannot write to " + data + "; give --data-dir another folder, or none for memory");
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.quorate.loadgen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.command.CommandException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ClusterDataTest {
+
+  @Test
+  void eachPortHasAFolderOfItsOwn(@TempDir Path work) throws CommandException {
+    assertThat(ClusterData.directory(null, Map.of(), work, 8080, 5))
+        .isEqualTo(work.resolve("quorate-data/cluster-8080"));
+    assertThat(ClusterData.directory(null, Map.of(), work, 9080, 2))
+        .isEqualTo(work.resolve("quorate-data/cluster-9080"));
+  }
+
+  @Test
+  void flagTakesPrecedenceOverTheVariable(@TempDir Path work) throws CommandException {
+    assertThat(ClusterData.directory(null, Map.of("DATA_DIR", "none"), work, 0, 5)).isNull();
+    assertThat(ClusterData.directory("none", Map.of("DATA_DIR", "a"), work, 0, 5)).isNull();
+    assertThat(ClusterData.directory("b", Map.of("DATA_DIR", "none"), work, 8080, 5))
+        .isEqualTo(work.resolve("b"));
+    assertThat(work).isEmptyDirectory();
+  }
+
+  @Test
+  void defaultFolderWithDataFitsOnlyItsNumberOfFollowers(@TempDir Path work)
+      throws CommandException, IOException {
+    ClusterData.directory(null, Map.of(), work, 8080, 3);
+    ClusterData.directory(null, Map.of(), work, 8080, 5);
+    Path data = work.resolve("quorate-data/cluster-8080");
+    Files.createDirectory(data.resolve("node-0"));
+
+    assertThat(ClusterData.directory(null, Map.of(), work, 8080, 5)).isEqualTo(data);
+    assertThatThrownBy(() -> ClusterData.directory(null, Map.of(), work, 8080, 2))
+        .hasMessageContainingAll("--followers 5", "--data-dir");
+  }
+}
