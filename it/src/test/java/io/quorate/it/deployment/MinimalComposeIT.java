@@ -63,7 +63,12 @@ final class MinimalComposeIT {
       compose(2, "up", "-d");
       assertServes(2, "after-leader");
 
-      compose(1, "up", "-d", "--force-recreate");
+      // The followers elect one of themselves, which has to find the leader's new container.
+      compose(1, "stop");
+      compose(1, "up", "--no-start", "--force-recreate");
+      compose(1, "start", "follower1", "follower2");
+      Eventually.asserted(START, () -> assertThat(node(1).value("first", "")).contains("value"));
+      compose(1, "start", "leader");
       assertServes(1, "after-all");
       assertThat(node(0).keys()).containsExactlyInAnyOrder("first", "after-leader", "after-all");
     } finally {
