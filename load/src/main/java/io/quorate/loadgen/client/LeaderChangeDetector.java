@@ -23,6 +23,9 @@ public final class LeaderChangeDetector {
    * Reports a change of leader in one line; null if there was none, or there is no new leader yet.
    */
   public @Nullable String change() {
+    if (search.stillLeads(measured)) {
+      return null;
+    }
     LeaderSearch.Found now = search.findOnce(nodes);
     if (now == null || now.status().incarnation().equals(measured.status().incarnation())) {
       return null;

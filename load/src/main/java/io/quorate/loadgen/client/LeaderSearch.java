@@ -79,6 +79,12 @@ public final class LeaderSearch {
     return leaderOf(search(nodes), client.isForwarding());
   }
 
+  /** Whether the same process still leads at that URL. Queries no other node. */
+  boolean stillLeads(Found found) {
+    NodeStatus now = new StatusReader(client).status(found.url());
+    return now != null && now.isLeader() && now.incarnation().equals(found.status().incarnation());
+  }
+
   private Result search(List<NodeUrl> nodes) {
     try {
       return io.quorate.client.cluster.LeaderSearch.run(

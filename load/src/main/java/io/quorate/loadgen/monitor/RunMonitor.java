@@ -32,7 +32,8 @@ public final class RunMonitor {
 
   /**
    * @param clusterFailure why the cluster cannot continue, or null
-   * @param leaderChange describes a change of leader, or returns null; called only if requests fail
+   * @param leaderChange describes a change of leader, or returns null. Called while requests fail,
+   *     and after each run, because a former leader forwards requests without failing them
    * @param stallTimeout if requests are pending and none succeeds for this long, the cluster is
    *     considered down
    */
@@ -87,7 +88,7 @@ public final class RunMonitor {
     }
     boolean allFailed = recording.failed() > 0 && recording.count() == succeededBefore;
     failedRunsNanos = allFailed ? failedRunsNanos + System.nanoTime() - startNanos : 0;
-    String change = recording.failed() > 0 ? leaderChange.get() : null;
+    String change = leaderChange.get();
     return change == null ? run.join().cutShort() : change;
   }
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class LeaderSearchTest {
@@ -62,8 +64,10 @@ final class LeaderSearchTest {
         .contains("--url: " + first.url() + " is a follower", "its leader is another, not found");
   }
 
-  @Test
-  void sweepEndsAndNamesTheNewLeaderWhenTheLeaderChanges() {
+  /** The former leader forwards the writes, or redirects them. */
+  @ParameterizedTest
+  @ValueSource(ints = {200, 307})
+  void sweepEndsAndNamesTheNewLeaderWhenTheLeaderChanges(int statusAfterwards) {
     leader.writeStatus =
         number -> {
           if (number < 20) {
@@ -71,7 +75,7 @@ final class LeaderSearchTest {
           }
           second.status = leaderStatus("new", "2");
           leader.status = followerStatus("new", second.url().toString());
-          return 307;
+          return statusAfterwards;
         };
     assertThat(sweep(leader.url().toString())).isEqualTo(1);
     assertThat(commands.printed())
