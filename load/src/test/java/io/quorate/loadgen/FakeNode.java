@@ -82,6 +82,12 @@ public final class FakeNode implements AutoCloseable {
   /** The leader to which this follower forwards requests, if they request it. */
   volatile FakeNode forwardsTo = this;
 
+  /** Whether the leader's writes pass this follower by. */
+  public volatile boolean missesWrites;
+
+  /** The node that serves the confirmed reads that this one receives. */
+  private volatile FakeNode leader = this;
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final String role;
@@ -97,7 +103,7 @@ public final class FakeNode implements AutoCloseable {
     }
     server.setExecutor(threads);
     server.createContext("/v1/kv/", exchange -> serve(exchange, target(exchange)::keyValue));
-    server.createContext("/v1/kv", exchange -> serve(exchange, this::list));
+    server.createContext("/v1/kv", exchange -> serve(exchange, target(exchange)::list));
     server.createContext("/v1/status", exchange -> serve(exchange, target(exchange)::status));
     server.createContext(
         "/v1/convergence", exchange -> serve(exchange, target(exchange)::convergence));
@@ -111,7 +117,9 @@ public final class FakeNode implements AutoCloseable {
   }
 
   public static FakeNode leader(FakeNode... followers) {
-    return new FakeNode("leader", List.of(followers));
+    FakeNode leader = new FakeNode("leader", List.of(followers));
+    leader.followers.forEach(follower -> follower.leader = leader);
+    return leader;
   }
 
   public NodeUrl url() {
@@ -140,8 +148,12 @@ public final class FakeNode implements AutoCloseable {
 
   private FakeNode target(HttpExchange exchange) {
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-    boolean needsLeader =
-        request.contains("=confirmed") || !request.matches("GET /v1/(kv|status).*");
+    if (request.startsWith("GET /v1/kv")) {
+      return request.contains("consistency=local") || request.contains("min_version=")
+          ? this
+          : leader;
+    }
+    boolean needsLeader = !request.startsWith("GET /v1/status");
     return request.contains("leader=true")
             || (needsLeader && exchange.getRequestHeaders().containsKey("Follower-Writes"))
         ? forwardsTo
@@ -204,7 +216,9 @@ public final class FakeNode implements AutoCloseable {
     StoredValue stored = new StoredValue(new Revision(1, number), value);
     if (statusCode == 200 || statusCode == 504) {
       apply(key, stored);
-      followers.forEach(follower -> follower.apply(key, stored));
+      followers.stream()
+          .filter(follower -> !follower.missesWrites)
+          .forEach(follower -> follower.apply(key, stored));
     }
     exchange.getResponseHeaders().set("ETag", "\"1." + number + "\"");
     reply(exchange, statusCode, "{}");

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node that follows. It counts as serving only while {@code /readyz} succeeds. */
@@ -71,16 +72,21 @@ public final class QuorateFollower implements Follower {
 
   @Override
   public @Nullable Contents read(List<String> keys) {
-    if (get("/readyz").status() != Response.OK) {
+    return read(keys, path -> client.execute(url, Request.get(path), RESPONSE_TIMEOUT));
+  }
+
+  /** Reads the node's own copy, through a function that sends it a GET for a path. */
+  static @Nullable Contents read(List<String> keys, Function<String, Response> get) {
+    if (get.apply("/readyz").status() != Response.OK) {
       return null;
     }
-    JsonNode keyCount = get("/v1/status").json().path("keys");
+    JsonNode keyCount = get.apply("/v1/status").json().path("keys");
     if (!keyCount.isIntegralNumber()) {
       return null;
     }
     Map<String, String> values = new HashMap<>();
     for (String key : keys) {
-      Response response = get("/v1/kv/" + key);
+      Response response = get.apply("/v1/kv/" + key + "?consistency=local");
       if (response.status() == Response.OK) {
         values.put(key, new String(response.body(), StandardCharsets.UTF_8));
       } else if (response.status() != Response.NOT_FOUND) {
@@ -88,9 +94,5 @@ public final class QuorateFollower implements Follower {
       }
     }
     return new Contents(keyCount.longValue(), values);
-  }
-
-  private Response get(String path) {
-    return client.execute(url, Request.get(path), RESPONSE_TIMEOUT);
   }
 }

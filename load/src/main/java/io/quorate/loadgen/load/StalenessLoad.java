@@ -120,7 +120,7 @@ public final class StalenessLoad implements AutoCloseable {
     int follower = random.nextInt(followers.size());
     Written written = new Written(key, version, response.arrivedNanos());
     recording.reads().sent();
-    read(follower, key, "", first -> onFirstRead(follower, written, first));
+    read(follower, key, "?consistency=local", first -> onFirstRead(follower, written, first));
   }
 
   private void read(int follower, String key, String query, Consumer<Response> callback) {

@@ -43,6 +43,16 @@ final class StalenessLoadTest {
   }
 
   @Test
+  void writeThatTheFollowerLacksIsNotReadFromTheLeader() {
+    follower.missesWrites = true;
+    try (StalenessLoad load = load(3)) {
+      load.start().join();
+    }
+    assertThat(recording.reads().failed()).isEqualTo(3);
+    assertThat(recording.reads().count()).isZero();
+  }
+
+  @Test
   void failedWriteIsNotReadBack() {
     leader.writeStatus = number -> number % 2 == 0 ? 503 : 200;
     try (StalenessLoad load = load(10)) {
