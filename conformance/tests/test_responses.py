@@ -103,7 +103,7 @@ class Responses(unittest.TestCase):
     def setUpClass(cls) -> None:
         cleanups = ExitStack()
         cls.addClassCleanup(cleanups.close)
-        cls.follower, cls.leaderless = Process(cleanups), Process(cleanups)
+        cls.follower, cls.leaderless = Process(cleanups, FOLLOWER_WRITES="redirect"), Process(cleanups)
         cls.leader = Process(cleanups, ROLE="leader", WRITE_QUORUM="1", FOLLOWER_URLS=cls.follower.url)
         limits = {"MAX_STORE_BYTES": "65536", "BACKLOG_BYTES": "1024", "MAX_WAITING_WRITES": "1", "MAX_WATCHES": "1"}
         limits.update(MAX_IDEMPOTENCY_KEYS="1", MAX_CLIENT_SLOTS="0")

@@ -80,8 +80,8 @@ class Client {
   }
 
   /**
-   * A follower redirects (307) whatever only the leader can serve. HttpClient could follow by
-   * itself, but would drop the token.
+   * With FOLLOWER_WRITES=redirect, a follower responds with 307 to whatever only the leader can
+   * serve. HttpClient could follow by itself, but would drop the token.
    */
   static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
     HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());

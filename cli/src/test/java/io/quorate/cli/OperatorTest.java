@@ -141,7 +141,7 @@ final class OperatorTest {
   @Test
   @Tag("slow")
   void slowOrMisconfiguredFollowerIsReported() throws Exception {
-    start(1, "FOLLOWER_WRITES=forward");
+    start(1);
     awaitProblem(1, 1, Kind.NO_LEADER);
     // Nothing listens at the leader's NODE_URL.
     start(
@@ -249,7 +249,7 @@ final class OperatorTest {
     start(2, clusterUrls("http", 3), disk(2));
     awaitProblem(2, 2, Kind.REMOVED);
     for (int node = 0; node < 2; node++) {
-      start(node, clusterUrls("http", 2), disk(node), "FOLLOWER_WRITES=forward");
+      start(node, clusterUrls("http", 2), disk(node));
     }
     awaitHealthy();
     for (int node = 0; node < 2; node++) {

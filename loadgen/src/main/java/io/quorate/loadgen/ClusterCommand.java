@@ -179,7 +179,8 @@ final class ClusterCommand extends LoadCommand {
             .collect(Collectors.joining(" ", "processes   ", "")));
     out.println("output in   " + config.logs());
     out.println("try         curl -X PUT -d hello '" + cluster.leader() + "/v1/kv/greeting?w=all'");
-    out.println("            curl " + cluster.followers().get(0) + "/v1/kv/greeting");
+    out.println(
+        "            curl '" + cluster.followers().get(0) + "/v1/kv/greeting?consistency=local'");
     out.println("Ctrl-C stops the cluster");
   }
 

@@ -30,6 +30,7 @@ import io.quorate.http.keys.list.FollowerKeyList;
 import io.quorate.http.keys.list.LeaderKeyList;
 import io.quorate.http.keys.read.FollowerRead;
 import io.quorate.http.keys.read.LeaderRead;
+import io.quorate.http.keys.read.ReadAtLeader;
 import io.quorate.http.keys.write.FollowerPut;
 import io.quorate.http.keys.write.LeaderWrite;
 import io.quorate.http.keys.write.WriteReports;
@@ -172,21 +173,25 @@ final class RouteTable {
     }
     int maxBodyBytes = options.bodies().maxValueBytes();
     MemoryAccount bodies = forwarding == null ? null : budgets.clientBodies();
-    Action forward = alwaysForward;
+    Action readAtLeader = new ReadAtLeader(toLeader);
     UnaryOperator<Action> unlessRemoved =
         read ->
             forwarding != null && forwarding.always()
-                ? new ForwardIfRemoved(follower, read, forward)
+                ? new ForwardIfRemoved(follower, read, readAtLeader)
                 : read;
     return commonRoutes(follower, options, credentials, budgets, alwaysForward)
         .get(
             Paths.KEYS,
             Permission.READ_KEY,
-            reconfiguring ? toLeader : unlessRemoved.apply(new FollowerRead(follower, toLeader)))
+            reconfiguring
+                ? readAtLeader
+                : unlessRemoved.apply(new FollowerRead(follower, readAtLeader)))
         .get(
             Paths.KEY_LIST,
             Permission.READ_KEYS,
-            reconfiguring ? toLeader : unlessRemoved.apply(new FollowerKeyList(follower, toLeader)))
+            reconfiguring
+                ? readAtLeader
+                : unlessRemoved.apply(new FollowerKeyList(follower, readAtLeader)))
         .withBody(
             HttpMethod.PUT,
             Paths.KEYS,

@@ -19,7 +19,6 @@ final class FollowerPipelineTest {
 
   @Test
   void followerServesLocalReadsAndRedirectsConfirmedOnes() {
-    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("v");
     assertThat(wire.call("GET", "/v1/kv/k?consistency=local").header("ETag")).isEqualTo("\"1.1\"");
     ReceivedResponse confirmed = wire.call("GET", "/v1/kv/k?consistency=confirmed");
     assertThat(confirmed.status()).isEqualTo(307);
@@ -27,10 +26,25 @@ final class FollowerPipelineTest {
         .isEqualTo("http://leader:8080/v1/kv/k?consistency=confirmed");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /v1/kv/k, /v1/kv/k?consistency=confirmed",
+    "HEAD, /v1/kv/k?timeout=1s, /v1/kv/k?timeout=1s&consistency=confirmed",
+    "GET, /v1/kv, /v1/kv?consistency=confirmed",
+    "HEAD, /v1/kv?prefix=k, /v1/kv?prefix=k&consistency=confirmed",
+    "GET, /v1/kv?count=true, /v1/kv?count=true&consistency=confirmed"
+  })
+  void readThatNamesNoConsistencyNeedsTheLeader(String method, String target, String atLeader) {
+    assertThat(wire.call(method, target).header("Location"))
+        .isEqualTo("http://leader:8080" + atLeader);
+    follower.node.leaderSearch.found = Optional.empty();
+    assertThat(wire.call(method, target).status()).isEqualTo(503);
+  }
+
   @Test
   void followerRefusesReadsUntilItHasCaughtUp() {
     follower.caughtUp = false;
-    ReceivedResponse get = wire.call("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k?consistency=local");
     get.assertUnavailable();
   }
 
@@ -80,7 +94,7 @@ final class FollowerPipelineTest {
   @Test
   void redirectOfACompletePutKeepsTheConnectionOpen() {
     assertThat(wire.put("/v1/kv/k", "value").status()).isEqualTo(307);
-    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
   }
 
   @Test

@@ -14,7 +14,7 @@ final class AddressesTest {
 
   @Test
   void followerRedirectsClientsToTheProxyButFollowsTheLeaderDirectly() throws Exception {
-    String follower = nodes.start().url();
+    String follower = nodes.start("FOLLOWER_WRITES", "redirect").url();
     nodes.start(
         "ROLE", "leader",
         "FOLLOWER_URLS", follower,

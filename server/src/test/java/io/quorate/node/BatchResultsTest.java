@@ -70,7 +70,7 @@ final class BatchResultsTest {
 
   @Test
   void followerForwardsValuesUpToTheLimit() throws Exception {
-    String follower = nodes.start("ROLE", "follower", "FOLLOWER_WRITES", "forward").url();
+    String follower = nodes.start("ROLE", "follower").url();
     lead("FOLLOWER_URLS", follower);
     await().until(() -> nodes.get(follower + "/readyz").statusCode() == 200);
     String value = "v".repeat(1 << 20);

@@ -80,7 +80,6 @@ final class ClientActivityTest {
         .set("AUTH_FILE", Files.write(files.resolve("clients"), accounts).toString())
         .set("CLUSTER_TOKEN", Secrets.newToken())
         .set("AUDIT_PREFIXES", "audited/, two%20words/")
-        .set("FOLLOWER_WRITES", "forward")
         .set("EVENT_LOOPS", "2")
         .set("FAILOVER", "manual")
         .set("LINK_TIMEOUT_MS", "30000")

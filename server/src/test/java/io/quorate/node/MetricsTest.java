@@ -38,7 +38,7 @@ final class MetricsTest {
 
   @BeforeEach
   void start(@TempDir Path disks) throws Exception {
-    cluster = new SmallCluster(disks);
+    cluster = new SmallCluster(disks, Map.of("FOLLOWER_WRITES", "redirect"));
   }
 
   private void expect(int status, String method, String node, String path, String body)
@@ -109,7 +109,7 @@ final class MetricsTest {
     Scrape before = cluster.scrape(follower);
     expect(307, "PUT", follower, "/v1/kv/k", "value");
     expect(307, "GET", follower, "/v1/kv/k?consistency=confirmed", "");
-    expect(200, "GET", follower, "/v1/kv/k", "");
+    expect(200, "GET", follower, "/v1/kv/k?consistency=local", "");
     Scrape after = cluster.scrape(follower);
     assertThat(after.grownSince(before, "quorate_refusals_total"))
         .isEqualTo(
@@ -176,7 +176,7 @@ final class MetricsTest {
     for (String node : new String[] {cluster.leader(), cluster.follower()}) {
       Map<String, Double> before = cluster.scrape(node).growing();
       expect(200, "PUT", cluster.leader(), "/v1/kv/k?w=all", "value");
-      expect(200, "GET", node, "/v1/kv/k", "");
+      expect(200, "GET", node, "/v1/kv/k?consistency=local", "");
       Map<String, Double> after = cluster.scrape(node).growing();
       assertThat(before).isNotEmpty();
       before.forEach(

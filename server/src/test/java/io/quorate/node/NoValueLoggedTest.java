@@ -102,10 +102,7 @@ final class NoValueLoggedTest {
         Files.writeString(
             disks.resolve("clients"), "ops sha256:" + HexFormat.of().formatHex(hash) + " admin");
     try (LocalNodes nodes = new LocalNodes()) {
-      nodes
-          .set("CLUSTER_TOKEN", clusterToken)
-          .set("AUTH_FILE", accounts.toString())
-          .set("FOLLOWER_WRITES", "forward");
+      nodes.set("CLUSTER_TOKEN", clusterToken).set("AUTH_FILE", accounts.toString());
       String follower = nodes.start("DATA_DIR", disks.resolve("follower").toString()).url();
       nodes.start(
           "DATA_DIR",

@@ -180,7 +180,7 @@ final class SequencedWritesTest {
 
   @Test
   void followerForwardsTheSequenceOfAFastPathRequest() throws Exception {
-    String follower = nodes.start("ROLE", "follower", "FOLLOWER_WRITES", "forward").url();
+    String follower = nodes.start("ROLE", "follower").url();
     lead("FOLLOWER_URLS", follower);
     await().until(() -> nodes.get(follower + "/readyz").statusCode() == 200);
     await()

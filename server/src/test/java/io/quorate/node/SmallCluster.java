@@ -6,6 +6,7 @@ import io.quorate.access.TestAuthority;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * A leader and two followers with disks and certificates, in this process. The nodes also accept
@@ -19,7 +20,13 @@ final class SmallCluster implements AutoCloseable {
 
   /** Starts the nodes, and waits until both followers can confirm writes. */
   SmallCluster(Path disks) throws Exception {
+    this(disks, Map.of());
+  }
+
+  /** The same, with these further variables on every node. */
+  SmallCluster(Path disks, Map<String, String> variables) throws Exception {
     this.disks = disks;
+    variables.forEach(nodes::set);
     new TestAuthority("small").write(disks, "small");
     NodeRuntime one = start("ROLE", "follower");
     NodeRuntime two = start("ROLE", "follower");

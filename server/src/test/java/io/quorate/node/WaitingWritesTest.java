@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +28,7 @@ final class WaitingWritesTest {
   private static final String WAIT = LOCK + "?if_none_match=*&wait=1h";
   private static final String CLOSE = "Connection: close\r\n";
 
-  private final LocalNodes nodes =
-      new LocalNodes().set("EVENT_LOOPS", "2").set("FOLLOWER_WRITES", "forward");
+  private final LocalNodes nodes = new LocalNodes().set("EVENT_LOOPS", "2");
   private final List<Socket> sockets = new ArrayList<>();
   private String leader = "";
   private String follower = "";
@@ -193,7 +193,7 @@ final class WaitingWritesTest {
 
   @Test
   void waitersKeepTheirOrderInASwitchover(@TempDir Path disks) throws Exception {
-    try (SmallCluster cluster = new SmallCluster(disks)) {
+    try (SmallCluster cluster = new SmallCluster(disks, Map.of("FOLLOWER_WRITES", "redirect"))) {
       leader = cluster.leader();
       until(() -> nodes.send("PUT", leader + WAIT, "holder").statusCode() == 200);
       String forward = CLOSE + "Follower-Writes: forward\r\n";

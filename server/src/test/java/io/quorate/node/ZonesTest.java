@@ -16,10 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ZonesTest {
 
   private final LocalNodes nodes =
-      new LocalNodes()
-          .set("LINK_TIMEOUT_MS", "10000")
-          .set("SEGMENT_BYTES", "4194304")
-          .set("FOLLOWER_WRITES", "forward");
+      new LocalNodes().set("LINK_TIMEOUT_MS", "10000").set("SEGMENT_BYTES", "4194304");
   private final Path disks;
   private final String far;
   private final String near;

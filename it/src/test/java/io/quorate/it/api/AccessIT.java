@@ -253,10 +253,10 @@ final class AccessIT {
     ProcessNode leader =
         start("leader", files(), "ROLE", "leader", "FOLLOWER_URLS", follower.url());
     awaitStreaming(encrypted(leader, admin));
-    String key = follower.url() + "/v1/kv/key"; // redirects to the leader
+    String key = follower.url() + "/v1/kv/key"; // forwards to the leader
     String ca = files().resolve("ca.pem").toString();
 
-    assertThat(curl("--cacert", ca, "-u", "test:" + token, "--location-trusted", "-T-", key))
+    assertThat(curl("--cacert", ca, "-u", "test:" + token, "-T-", key))
         .startsWith("{\"key\":\"key\"");
     assertThat(curl("--cacert", ca, "-H", "Authorization: Bearer " + token, key))
         .isEqualTo("value");

@@ -74,7 +74,7 @@ final class BatchIT {
       int earlier = number(node, ascending ? "pair/a" : "pair/z");
       int later = number(node, ascending ? "pair/z" : "pair/a");
       assertThat(later).as("of %s", node.url()).isGreaterThanOrEqualTo(earlier);
-      JsonNode keys = node.request("/v1/kv?prefix=pair/").json().path("keys");
+      JsonNode keys = node.request("/v1/kv?consistency=local&prefix=pair/").json().path("keys");
       assertThat(keys).as("of %s", node.url()).hasSize(2);
       long apart = keys.path(0).path("version").asLong() - keys.path(1).path("version").asLong();
       assertThat(Math.abs(apart)).as("of %s: %s", node.url(), keys).isEqualTo(1);
@@ -83,7 +83,7 @@ final class BatchIT {
   }
 
   private static int number(NodeClient node, String key) {
-    return Integer.parseInt(node.get(key, "").orElseThrow().value());
+    return Integer.parseInt(node.get(key, "consistency=local").orElseThrow().value());
   }
 
   @Test
@@ -145,7 +145,7 @@ final class BatchIT {
     Map<Integer, List<String>> parts = new TreeMap<>();
     String after = "";
     do {
-      JsonNode page = node.request("/v1/kv?limit=1000&after=" + after).json();
+      JsonNode page = node.request("/v1/kv?consistency=local&limit=1000&after=" + after).json();
       for (JsonNode key : page.path("keys")) {
         String[] partAndNumber = key.path("key").asText().split("/", 2);
         parts

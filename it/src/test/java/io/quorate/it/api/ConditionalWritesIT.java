@@ -33,8 +33,7 @@ final class ConditionalWritesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  private final HttpClient http =
-      Access.client().followRedirects(HttpClient.Redirect.ALWAYS).build();
+  private final HttpClient http = Access.client().build();
 
   @Test
   void concurrentClientsLoseNoIncrementOfASharedCounter() throws Exception {

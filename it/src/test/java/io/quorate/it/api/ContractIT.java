@@ -214,11 +214,12 @@ final class ContractIT {
   }
 
   @Test
-  void followerRedirectsConfirmedReadsToTheLeader() {
+  void followerForwardsConfirmedReadsToTheLeader() {
     String revision = revision(put(KEY, "value").json());
-    Response moved = send(follower(), "GET", KEY + "?consistency=confirmed", "");
-    assertThat(moved.status()).isEqualTo(307);
-    assertThat(moved.header("Location")).isEqualTo(leader() + KEY + "?consistency=confirmed");
+    for (String query : List.of("", "?consistency=confirmed")) {
+      Response read = send(follower(), "GET", KEY + query, "");
+      assertThat(read.header("ETag")).isEqualTo('"' + revision + '"');
+    }
     String local = KEY + "?consistency=local&min_version=" + revision;
     assertThat(send(follower(), "GET", local, "").text()).isEqualTo("value");
     assertThat(send(leader(), "GET", KEY + "?consistency=some", "").status()).isEqualTo(400);
@@ -248,10 +249,9 @@ final class ContractIT {
   }
 
   @Test
-  void followerRedirectsWritesToTheLeader() {
-    Response moved = send(follower(), "PUT", KEY + "?w=1", "value");
-    assertRefused(moved, 307);
-    assertThat(moved.header("Location")).isEqualTo(leader() + KEY + "?w=1");
+  void followerForwardsWritesToTheLeader() {
+    assertThat(send(follower(), "PUT", KEY + "?w=1", "forwarded").status()).isEqualTo(200);
+    assertThat(send(leader(), "GET", KEY, "").text()).isEqualTo("forwarded");
   }
 
   @Test

@@ -24,7 +24,7 @@ final class ForwardingIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   private static ClusterPlan plan() {
-    return ClusterPlan.withDisks(2).withElections().everywhere("FOLLOWER_WRITES", "forward");
+    return ClusterPlan.withDisks(2).withElections();
   }
 
   /**
@@ -74,7 +74,7 @@ final class ForwardingIT {
       assertThat(load.failures()).isEmpty();
     }
     assertThat(leader.put("late", "value", "w=1").status()).isEqualTo(200);
-    Response read = removed.client().read("late", "");
+    Response read = removed.client().read("late", "consistency=local");
     assertThat(read.status()).as("%s", read).isEqualTo(200);
     assertThat(read.header("Connection")).isEqualTo("close");
   }

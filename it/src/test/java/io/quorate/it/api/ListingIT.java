@@ -13,7 +13,6 @@ import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.workload.History;
 import io.quorate.it.support.workload.WriteLoad;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -42,19 +41,11 @@ final class ListingIT {
     Replicas.assertConverged(cluster);
 
     for (NodeHandle node : cluster.nodes()) {
-      assertListed(node.client(), "prefix=stays%2F&limit=7", expected);
+      assertListed(node.client(), "consistency=local&prefix=stays%2F&limit=7", expected);
       assertListed(node.client(), "consistency=local&limit=1000", expected);
-      assertListed(node.client(), "prefix=goes", Map.of());
+      assertListed(node.client(), "consistency=local&prefix=goes", Map.of());
     }
-    Response sent = cluster.follower(1).client().request("/v1/kv?limit=5&consistency=confirmed");
-    assertThat(sent.status()).isEqualTo(307);
-    URI leader = URI.create(sent.header("Location"));
-    assertThat(sent.header("Location"))
-        .isEqualTo(
-            cluster.leader().client().url() + leader.getRawPath() + "?" + leader.getRawQuery());
-    assertThat(leader.getRawPath() + "?" + leader.getRawQuery())
-        .isEqualTo("/v1/kv?limit=5&consistency=confirmed");
-    assertListed(cluster.leader().client(), leader.getRawQuery(), expected);
+    assertListed(cluster.follower(1).client(), "limit=5", expected);
   }
 
   @Test
@@ -74,7 +65,7 @@ final class ListingIT {
         load.awaitConfirmed(10);
         for (NodeHandle node : cluster.nodes()) {
           Map<String, String> listed =
-              listAllPages(node.client(), "limit=" + random.nextInt(1, 50));
+              listAllPages(node.client(), "consistency=local&limit=" + random.nextInt(1, 50));
           Map<String, String> unwritten = new TreeMap<>(listed);
           unwritten.keySet().removeIf(key -> key.startsWith("stays/1"));
           Map<String, String> untouched = new TreeMap<>(stays);
@@ -87,7 +78,7 @@ final class ListingIT {
     Replicas.assertConverged(cluster);
     Map<String, String> atTheEnd = listAllPages(leader, "limit=1000");
     for (NodeHandle node : cluster.followers()) {
-      assertListed(node.client(), "limit=33", atTheEnd);
+      assertListed(node.client(), "consistency=local&limit=33", atTheEnd);
     }
   }
 
@@ -98,8 +89,8 @@ final class ListingIT {
     cluster.nodes().forEach(NodeHandle::kill);
     NodeHandle follower = cluster.follower(1);
     follower.start();
-    assertUnavailable(follower.client().request("/v1/kv"), "caught up");
-    assertUnavailable(follower.client().request("/v1/kv?consistency=confirmed"), "leader");
+    assertUnavailable(follower.client().request("/v1/kv?consistency=local"), "caught up");
+    assertUnavailable(follower.client().request("/v1/kv"), "leader");
     follower.kill();
     cluster.leader().start();
     assertUnavailable(cluster.leader().client().request("/v1/kv"), "");

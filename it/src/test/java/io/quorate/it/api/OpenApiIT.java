@@ -121,7 +121,9 @@ final class OpenApiIT {
 
   @Test
   void everyResponseMatchesItsDescription() {
-    ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
+    // Only followers that redirect can give every response that is described.
+    ProcessCluster cluster =
+        nodes.processes(ClusterPlan.withDisks(2).everywhere("FOLLOWER_WRITES", "redirect"));
     ApiDescription described = descriptionOf(cluster.leader());
     assertThat(cluster.follower(1).client().request(DESCRIPTION).bytes())
         .isEqualTo(cluster.leader().client().request(DESCRIPTION).bytes());

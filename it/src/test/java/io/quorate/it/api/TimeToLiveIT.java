@@ -44,7 +44,7 @@ final class TimeToLiveIT {
     assertThat(leader.status().path("last_version").asLong()).isEqualTo(expiring.version() + 1);
     Replicas.assertConverged(cluster);
     for (NodeHandle node : cluster.nodes()) {
-      assertThat(node.client().value("stays", "")).contains("newer");
+      assertThat(node.client().value("stays", "consistency=local")).contains("newer");
     }
   }
 

@@ -273,7 +273,6 @@ final class TroubleshootingIT {
             .everywhere("AUTH_FILE", file("auth").toString())
             // Fast links do not shorten this lease, so a busy browser causes no election.
             .everywhere("LEASE_MS", "2500")
-            .everywhere("FOLLOWER_WRITES", "forward")
             .everywhere("AUDIT_PREFIXES", "shop/config/," + FOREIGN);
     spawn("follower-1", plan.variablesOfFollower());
     spawn("follower-2", plan.variablesOfFollower());

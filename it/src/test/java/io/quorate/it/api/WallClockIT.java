@@ -69,7 +69,7 @@ final class WallClockIT {
   }
 
   private static void awaitExpiry(NodeHandle node, long lockedNanos) {
-    Eventually.asserted(() -> assertThat(node.client().get("lock", "")).isEmpty());
+    Eventually.asserted(() -> assertThat(node.client().get("lock", "consistency=local")).isEmpty());
     assertThat(System.nanoTime() - lockedNanos)
         .isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(LOCK_SECONDS));
   }

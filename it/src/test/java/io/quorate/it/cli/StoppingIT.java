@@ -37,7 +37,8 @@ final class StoppingIT {
 
     assertThat(inFlight.get(10, TimeUnit.SECONDS).status()).isEqualTo(200);
     assertThat(cluster.leader().awaitExit()).isZero();
-    assertThat(cluster.follower(1).client().value("key", "")).contains("under way");
+    assertThat(cluster.follower(1).client().value("key", "consistency=local"))
+        .contains("under way");
     cluster.follower(1).terminate();
     assertThat(cluster.follower(1).awaitExit()).isZero();
   }

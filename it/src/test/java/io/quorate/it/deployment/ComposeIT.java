@@ -193,14 +193,15 @@ final class ComposeIT {
 
   @Test
   @Order(2)
-  void followersRedirectToAnAddressThatTheHostCanReach() {
+  void followersForwardAndNameALeaderThatTheHostCanReach() {
     int leaderNumber = leaderNumber();
     int followerNumber = leaderNumber == 1 ? 2 : 1;
 
-    Response redirect = node(followerNumber).request("/v1/kv/key?consistency=confirmed");
+    NodeClient follower = node(followerNumber);
 
-    assertThat(redirect.status()).isEqualTo(307);
-    assertThat(redirect.header("Location")).startsWith(project().url(leaderNumber) + "/v1/kv/key");
+    assertThat(follower.put("key", "value", "").status()).isEqualTo(200);
+    assertThat(follower.status().path("leader_url").asText())
+        .isEqualTo(project().url(leaderNumber));
   }
 
   @Test

@@ -74,16 +74,17 @@ final class ContainerPromotionIT {
       assertThat(new RecordingWriter(old.client(), history).put("key-1", "cut off", "w=1").status())
           .isIn(503, 504);
       load.awaitConfirmed(100);
-      assertThat(old.client().read("key-2", "consistency=confirmed").status()).isIn(503, 307);
+      assertThat(old.client().read("key-2", "").status()).isEqualTo(503);
       assertThat(old.client().read("key-2", "consistency=local").status()).isIn(200, 404);
 
       old.connect(peerNetwork);
 
       Timed.run("the old leader followed after", current::awaitStreaming);
       assertThat(Leadership.isLeader(old)).isFalse();
-      WriteResult redirected = old.client().put("key-1", "redirected", "w=1");
-      assertThat(redirected.status()).isEqualTo(307);
-      assertThat(redirected.location()).startsWith(current.leader().client().url());
+      WriteResult forwarded =
+          new RecordingWriter(old.client(), history).put("key-1", "forwarded", "w=1");
+      assertThat(forwarded.status()).isEqualTo(200);
+      assertThat(forwarded.epoch()).isEqualTo(Leadership.epochOf(current.leader()));
       load.awaitConfirmed(100);
       load.stop();
       readers.stop();

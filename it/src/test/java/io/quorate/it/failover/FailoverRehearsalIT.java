@@ -67,7 +67,9 @@ final class FailoverRehearsalIT {
       assertThat(follower.printed())
           .doesNotContain("InProcessChannels", "Exception", "rehearsal")
           .doesNotContainPattern("127\\.0\\.0\\.1:[123]\\b");
-      assertThat(follower.client().value("key", "")).as("the rehearsal's key").isEmpty();
+      assertThat(follower.client().value("key", "consistency=local"))
+          .as("the rehearsal's key")
+          .isEmpty();
       loadedBefore.put(follower, loadedClasses(follower).size());
     }
 

@@ -56,7 +56,7 @@ final class LeaderRestartIT {
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.outcome()).isEqualTo("not_applied");
     for (NodeHandle follower : cluster.followers()) {
-      assertThat(follower.client().value("key-1", "")).contains("kept");
+      assertThat(follower.client().value("key-1", "consistency=local")).contains("kept");
       assertThat(follower.client().status().path("keys").asInt()).isEqualTo(WRITES);
     }
     HistoryAssertions.assertConsistent(cluster.followers(), history);

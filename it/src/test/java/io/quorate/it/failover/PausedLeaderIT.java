@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
+import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
@@ -54,7 +55,7 @@ final class PausedLeaderIT {
     // Sent during the pause, so the old leader receives these reads only once it resumes.
     List<CompletableFuture<Response>> reads = new ArrayList<>();
     for (int count = 0; count < READS; count++) {
-      reads.add(supplyAsync(() -> old.client().read("key", "consistency=confirmed")));
+      reads.add(supplyAsync(() -> old.client().read("key", "")));
     }
     CompletableFuture<WriteResult> late = supplyAsync(() -> oldWriter.put("key", "late", "w=1"));
 
@@ -63,20 +64,27 @@ final class PausedLeaderIT {
     assertThat(newWriter.put("key", "of the new", "w=1").status()).isEqualTo(200);
     old.resume();
 
+    reads.add(supplyAsync(() -> old.client().read("key", "")));
+    long epoch = Leadership.epochOf(current.leader());
     for (CompletableFuture<Response> read : reads) {
-      assertThat(statusOf(read)).isIn(NO_RESPONSE, 307, 503);
+      if (statusOf(read) == 200) {
+        assertThat(VersionedValue.of(read.join()).orElseThrow().epoch())
+            .as("the epoch of a read that the old leader forwarded")
+            .isEqualTo(epoch);
+      } else {
+        assertThat(statusOf(read)).isIn(NO_RESPONSE, 503);
+      }
     }
-    assertThat(statusOf(supplyAsync(() -> old.client().read("key", "consistency=confirmed"))))
-        .isIn(NO_RESPONSE, 307, 503);
     assertThat(waiting.get(10, TimeUnit.SECONDS))
         .satisfies(response -> assertThat(response.status()).isIn(NO_RESPONSE, 503))
         .satisfies(response -> assertThat(response.outcome()).isEqualTo("unknown"));
-    assertThat(late.get(10, TimeUnit.SECONDS).status()).isNotEqualTo(200);
+    assertThat(late.get(10, TimeUnit.SECONDS))
+        .matches(write -> write.status() != 200 || write.epoch() == epoch, "failed or forwarded");
     current.awaitStreaming();
     Eventually.asserted(() -> assertThat(Leadership.isLeader(old)).isFalse());
-    WriteResult redirected = oldWriter.put("key", "redirected", "w=1");
-    assertThat(redirected.status()).isEqualTo(307);
-    assertThat(redirected.location()).startsWith(current.leader().url());
+    WriteResult forwarded = oldWriter.put("key", "forwarded", "w=1");
+    assertThat(forwarded.status()).isEqualTo(200);
+    assertThat(forwarded.epoch()).isEqualTo(epoch);
     HistoryAssertions.assertConvergedAndConsistent(current, history);
   }
 

@@ -58,9 +58,11 @@ final class PromotionIT {
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail()).contains("leads");
     for (NodeHandle follower : current.followers()) {
-      WriteResult redirected = follower.client().put("key-1", "to a follower", "w=1");
-      assertThat(redirected.status()).as(follower.name()).isEqualTo(307);
-      assertThat(redirected.location()).startsWith(current.leader().url() + "/v1/kv/key-1");
+      WriteResult forwarded =
+          new RecordingWriter(follower.client(), history)
+              .put("key-1", "through " + follower.name(), "w=1");
+      assertThat(forwarded.status()).as(follower.name()).isEqualTo(200);
+      assertThat(forwarded.epoch()).isEqualTo(Leadership.epochOf(current.leader()));
     }
     HistoryAssertions.assertConvergedAndConsistent(current, history);
 

@@ -27,13 +27,18 @@ final class SwitchoverIT {
 
   private static final String TIMEOUT = "timeout=10s";
 
+  /** {@code ForwardingIT} covers switchovers with followers that forward. */
+  private static final ClusterPlan REDIRECTING =
+      ClusterPlan.withDisks(2)
+          .everywhere("WRITE_TIMEOUT_MS", "5000")
+          .everywhere("FOLLOWER_WRITES", "redirect");
+
   @RegisterExtension private final Nodes nodes = new Nodes();
   private final History history = new History();
 
   @Test
   void writesThatFollowRedirectsSurviveASwitchoverAndBack() {
-    Cluster cluster =
-        nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
+    Cluster cluster = nodes.processes(REDIRECTING);
     NodeHandle first = cluster.leader();
     NodeHandle second = cluster.follower(2);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
@@ -78,8 +83,7 @@ final class SwitchoverIT {
   /** Each client sends a write at a time to a node, and follows redirects. */
   @Test
   void noWriteFailsDuringSwitchovers() {
-    Cluster current =
-        nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
+    Cluster current = nodes.processes(REDIRECTING);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 8, 1);
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history)) {
       for (int round = 0; round < 10; round++) {
@@ -119,9 +123,8 @@ final class SwitchoverIT {
     assertThat(leader.put("key", "before", "w=2").status()).isEqualTo(200);
 
     assertThat(leader.switchover("nobody:1", TIMEOUT).status()).isEqualTo(400);
-    Response redirect = cluster.follower(1).client().switchover(cluster.follower(1).id(), TIMEOUT);
-    assertThat(redirect.status()).isEqualTo(307);
-    assertThat(redirect.header("Location")).startsWith(cluster.leader().url());
+    assertThat(cluster.follower(1).client().switchover("nobody:1", TIMEOUT).status())
+        .isEqualTo(400);
 
     NodeHandle down = cluster.follower(2);
     down.kill();

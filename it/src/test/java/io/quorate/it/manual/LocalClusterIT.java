@@ -118,7 +118,7 @@ final class LocalClusterIT {
                   .contains(follower(7))
                   .doesNotContain(follower(6)));
       workstation.awaitReady(7);
-      assertThat(workstation.client(7).value("files/readme", "")).isPresent();
+      assertThat(workstation.client(7).value("files/readme", "consistency=local")).isPresent();
     }
   }
 

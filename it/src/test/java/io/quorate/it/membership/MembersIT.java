@@ -40,7 +40,8 @@ final class MembersIT {
 
   @Test
   void clusterServesWhileAllItsFollowersAreReplacedAndThenElectsOneOfTheNew() {
-    ClusterPlan plan = planWithLongTimeouts(2);
+    // Otherwise the removed nodes would forward requests for two minutes.
+    ClusterPlan plan = planWithLongTimeouts(2).everywhere("FOLLOWER_WRITES", "redirect");
     Cluster old = nodes.processes(plan);
     NodeHandle leader = old.leader();
     NodeHandle added = nodes.joiningNode(plan);

@@ -33,11 +33,10 @@ final class SpareIT {
   @Test
   @Tag("tls")
   void spareWaitsUntilANodeIsLostAndThenReplacesIt() {
-    ClusterPlan plan = PLAN.everywhere("FOLLOWER_WRITES", "forward");
-    Cluster old = nodes.processes(plan);
+    Cluster old = nodes.processes(PLAN);
     NodeHandle spare =
         nodes.joiningNode(
-            plan.everywhere("SPARE_FOR", old.leader().url() + "," + old.follower(1).url()));
+            PLAN.everywhere("SPARE_FOR", old.leader().url() + "," + old.follower(1).url()));
     Eventually.asserted(() -> assertThat(spare.printed()).contains("no node needs replacing"));
     assertThat(spare.client().readiness().status()).isEqualTo(503);
     assertThat(old.awaitSettled().leader().client().members()).hasSize(3);

@@ -61,7 +61,6 @@ final class FullQueuesIT {
     return plan.withHeap(64)
         .everywhere("_JAVA_OPTIONS", "-XX:-UseSerialGC -XX:+UseG1GC")
         .everywhere("EVENT_LOOPS", "1")
-        .everywhere("FOLLOWER_WRITES", "forward")
         .everywhere("WRITE_TIMEOUT_MS", "30000")
         .everywhere("LINK_TIMEOUT_MS", "600000");
   }
@@ -217,7 +216,9 @@ final class FullQueuesIT {
   void requestsThatWaitForAnElectionGet503() {
     Cluster cluster =
         nodes.processes(
-            small(ClusterPlan.withDisks(1)).withElections().everywhere("FOLLOWER_WRITES", ""));
+            small(ClusterPlan.withDisks(1))
+                .withElections()
+                .everywhere("FOLLOWER_WRITES", "redirect"));
     for (String fields : List.of("", "Follower-Writes: forward\r\n")) {
       NodeHandle follower = cluster.follower(1);
       cluster.leader().pause();

@@ -9,11 +9,14 @@ import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.workload.History;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.RecordingWriter;
 import io.quorate.loadgen.history.Violation.Promise;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,9 +39,16 @@ final class ConvergenceIT {
     Cluster cluster = filledCluster();
     HistoryAssertions.assertConvergedAndConsistent(cluster, history);
     NodeHandle altered = cluster.follower(2);
-    VersionedValue before = altered.client().get(ALTERED, "").orElseThrow();
+    VersionedValue before = altered.client().get(ALTERED, "consistency=local").orElseThrow();
     altered.client().alter(ALTERED, what);
-    assertThat(altered.client().get(ALTERED, "")).isPresent().get().isNotEqualTo(before);
+    assertThat(altered.client().get(ALTERED, "consistency=local"))
+        .isPresent()
+        .get()
+        .isNotEqualTo(before);
+
+    assertThat(altered.client().get(ALTERED, "")).as("a plain read").contains(before);
+    assertThatThrownBy(() -> Replicas.assertContents(cluster, Map.of(ALTERED, Optional.of(before))))
+        .hasMessageContaining("contents of " + altered.name());
 
     JsonNode result = cluster.leader().client().convergence("5s");
 

@@ -44,7 +44,7 @@ final class LateWriteIT {
 
     assertThat(reply.verdict()).isEqualTo(FakeLeader.ACCEPTED);
     assertThat(reply.acknowledged()).containsExactly(older.version());
-    assertThat(follower.client().get("key", ""))
+    assertThat(follower.client().get("key", "consistency=local"))
         .contains(new VersionedValue("newer", newer.epoch(), newer.version()));
     Replicas.assertConverged(cluster);
   }
@@ -57,20 +57,24 @@ final class LateWriteIT {
     assertThat(state.verdict()).isEqualTo(FakeLeader.ACCEPTED);
 
     fakeLeader.append(state, put(3, "key", "third"));
-    assertThat(follower.client().get("key", "")).contains(new VersionedValue("third", EPOCH, 3));
+    assertThat(follower.client().get("key", "consistency=local"))
+        .contains(new VersionedValue("third", EPOCH, 3));
     Reply late = fakeLeader.append(state, put(2, "key", "second"));
     assertThat(late.acknowledged()).containsExactly(2L);
     assertThat(late.appliedVersion()).isZero();
-    assertThat(follower.client().get("key", "")).contains(new VersionedValue("third", EPOCH, 3));
+    assertThat(follower.client().get("key", "consistency=local"))
+        .contains(new VersionedValue("third", EPOCH, 3));
     Reply twice = fakeLeader.append(state, put(1, "other", "first"), put(3, "key", "third twice"));
     assertThat(twice.acknowledged()).containsExactly(1L, 3L);
     assertThat(twice.appliedVersion()).isEqualTo(3);
-    assertThat(follower.client().get("key", "")).contains(new VersionedValue("third", EPOCH, 3));
+    assertThat(follower.client().get("key", "consistency=local"))
+        .contains(new VersionedValue("third", EPOCH, 3));
     assertThat(follower.client().status().path("arrivals").toString())
         .isEqualTo("{\"received\":3,\"out_of_order\":2,\"skipped\":1}");
 
     fakeLeader.append(state, put(4, "key", "fourth"));
-    assertThat(follower.client().get("key", "")).contains(new VersionedValue("fourth", EPOCH, 4));
+    assertThat(follower.client().get("key", "consistency=local"))
+        .contains(new VersionedValue("fourth", EPOCH, 4));
   }
 
   @Test
@@ -79,15 +83,15 @@ final class LateWriteIT {
     FakeLeader fakeLeader = new FakeLeader(follower);
     Reply state = fakeLeader.heartbeat(EPOCH, LEADERSHIP_ID);
     fakeLeader.append(state, put(1, "key", "first"));
-    assertThat(follower.client().get("key", "")).isPresent();
+    assertThat(follower.client().get("key", "consistency=local")).isPresent();
 
     fakeLeader.append(state, new Mutation(EPOCH, 3, "key", null));
-    assertThat(follower.client().get("key", "")).isEmpty();
+    assertThat(follower.client().get("key", "consistency=local")).isEmpty();
     Reply late = fakeLeader.append(state, put(2, "key", "late"));
 
     assertThat(late.acknowledged()).containsExactly(2L);
     assertThat(late.appliedVersion()).isEqualTo(3);
-    assertThat(follower.client().get("key", "")).isEqualTo(Optional.empty());
+    assertThat(follower.client().get("key", "consistency=local")).isEqualTo(Optional.empty());
   }
 
   @Test
@@ -118,7 +122,8 @@ final class LateWriteIT {
             state.acknowledged());
     assertThat(fakeLeader.append(otherBoot, put(2, "key", "for another")).verdict())
         .isEqualTo(FakeLeader.OTHER_PROCESS);
-    assertThat(follower.client().get("key", "")).contains(new VersionedValue("first", EPOCH, 1));
+    assertThat(follower.client().get("key", "consistency=local"))
+        .contains(new VersionedValue("first", EPOCH, 1));
   }
 
   private static Reply withLeadership(Reply state, long epoch, long leadershipId) {

@@ -86,7 +86,7 @@ final class WriteQuorumIT {
     Optional<VersionedValue> written =
         Optional.of(new VersionedValue("by four", write.epoch(), write.version()));
     for (NodeHandle follower : running) {
-      assertThat(follower.client().get(KEY, "")).isEqualTo(written);
+      assertThat(follower.client().get(KEY, "consistency=local")).isEqualTo(written);
     }
     assertThat(cluster.leader().client().get(KEY, "consistency=local")).isEqualTo(written);
   }

@@ -43,7 +43,8 @@ final class NarrowLeaderIT {
           () ->
               assertThat(narrow.client().put("w0", FOUR_SECONDS_OF_DATA, "w=0").status())
                   .isEqualTo(200));
-      Eventually.asserted(() -> assertThat(target.client().value("w0", "")).isPresent());
+      Eventually.asserted(
+          () -> assertThat(target.client().value("w0", "consistency=local")).isPresent());
       assertThat(narrow.printed()).doesNotContain("steps down");
 
       Response moved = narrow.client().switchover(target.id(), "timeout=60s");

@@ -115,10 +115,6 @@ public final class LocalCluster implements AutoCloseable {
     }
     Map<String, String> leaderVariables = new HashMap<>(settings());
     leaderVariables.put("ROLE", "leader");
-    if (config.data() != null && !config.variables().containsKey("FOLLOWER_WRITES")) {
-      leaderVariables.put(
-          "FOLLOWER_WRITES", "forward"); // this address then works whichever node leads
-    }
     leaderVariables.put(
         "FOLLOWER_URLS",
         followers.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));

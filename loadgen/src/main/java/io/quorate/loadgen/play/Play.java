@@ -40,7 +40,7 @@ public final class Play {
             DelayRange.of(topology),
             firstOfFree(topology.followers() + 1),
             scratch.resolve("output"),
-            Map.of("FOLLOWER_WRITES", "forward", "TEST_DOOR", "true"),
+            Map.of("TEST_DOOR", "true"),
             scratch.resolve("data"),
             topology.zones());
     try (HttpClient client = new HttpClient();

@@ -133,7 +133,6 @@ final class ClusterDirectory {
             "BIND_ADDRESS=" + host.bindAddress(),
             "PORT=" + host.url().port(),
             "DATA_DIR=/var/lib/quorate",
-            "FOLLOWER_WRITES=forward",
             "TLS_CERT=" + CertificateAuthority.CERTIFICATE,
             "TLS_KEY=" + CertificateAuthority.KEY,
             "TLS_CA=" + CA_CERTIFICATE,

@@ -97,10 +97,10 @@ public enum Variable {
       "automatic: the nodes elect a new leader when theirs is lost; manual: an operator promotes"
           + " one"),
   FOLLOWER_WRITES(
-      "redirect",
-      "redirect or forward",
-      "what a follower does with requests that only the leader can serve: redirect the client, or"
-          + " forward the request"),
+      "forward",
+      "forward or redirect",
+      "what a follower does with writes and confirmed reads: forward them to the leader, or"
+          + " redirect the client"),
   LINK_CONNECTIONS(
       "8", "1 to 256", "concurrent requests to a follower with injected delay or behind a proxy"),
   DATA_DIR(

@@ -65,7 +65,10 @@ final class SnapshotTest {
   void laterResponsesFollowTheSnapshot() {
     snapshot.part("a");
     CompletableFuture<ByteBuf> later = snapshot.later();
-    wire.send(Wire.request("GET", "/livez", "") + GET + Wire.request("GET", "/v1/kv/k", ""));
+    wire.send(
+        Wire.request("GET", "/livez", "")
+            + GET
+            + Wire.request("GET", "/v1/kv/k?consistency=local", ""));
     String begun = new String(wire.received(), ISO_8859_1);
     assertThat(begun).endsWith("\r\n1\r\na\r\n");
     wire.send(Wire.request("GET", "/v1/status", ""));

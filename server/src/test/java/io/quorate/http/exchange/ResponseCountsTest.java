@@ -148,7 +148,7 @@ final class ResponseCountsTest {
     Wire toFollower = new Wire(ofFollower, HttpOptions.DEFAULT);
     follower.caughtUp = false;
     follower.node.leaderSearch.found = Optional.empty();
-    toFollower.callWithBody("GET", "/v1/kv/k", "");
+    toFollower.callWithBody("GET", "/v1/kv/k?consistency=local", "");
     toFollower.callWithBody("PUT", "/v1/kv/k", "v");
     assertThat(counted(ofFollower, RequestKind.READ))
         .isEqualTo(Map.of(RequestOutcome.NOT_LEVEL, 1L));

@@ -216,8 +216,10 @@ final class ConditionsTest {
   @Test
   void followerSupportsConditionalReads() {
     Wire follower = new Wire(new TestFollower());
-    assertThat(follower.call("GET", KEY, "If-None-Match: \"1.1\"").status()).isEqualTo(304);
-    assertThat(follower.call("GET", KEY, "If-None-Match: \"1.2\"").status()).isEqualTo(200);
+    assertThat(follower.call("GET", KEY + "?consistency=local", "If-None-Match: \"1.1\"").status())
+        .isEqualTo(304);
+    assertThat(follower.call("GET", KEY + "?consistency=local", "If-None-Match: \"1.2\"").status())
+        .isEqualTo(200);
   }
 
   @Test

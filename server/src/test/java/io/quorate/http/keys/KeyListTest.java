@@ -178,11 +178,11 @@ final class KeyListTest {
 
   @Test
   void followerListsItsKeysOnceItHasCaughtUp() {
-    assertThat(followerWire.call("GET", "/v1/kv").text())
+    assertThat(followerWire.call("GET", "/v1/kv?consistency=local").text())
         .isEqualTo(
             "{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null,\"revision\":\"0.0\"}");
     follower.caughtUp = false;
-    ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
+    ReceivedResponse refused = followerWire.call("GET", "/v1/kv?consistency=local");
     refused.assertUnavailable();
     assertThat(refused.text()).contains("has not caught up");
   }
@@ -191,15 +191,15 @@ final class KeyListTest {
   void pageOfAPartialStoreIsReadOnTheEventLoop() {
     follower.receiveSnapshotChunk(0, false, "a");
     follower.node.beforeEventLoopRead = () -> follower.receiveSnapshotChunk(1, true, "b");
-    assertThat(page(followerWire, "").keys).containsExactly("a", "b", "k");
-    assertThat(page(followerWire, "").keys).containsExactly("a", "b", "k");
+    assertThat(page(followerWire, "consistency=local").keys).containsExactly("a", "b", "k");
+    assertThat(page(followerWire, "consistency=local").keys).containsExactly("a", "b", "k");
     assertThat(follower.node.eventLoopReads).isOne();
   }
 
   @Test
   void pageOfAStoreThatStaysPartialIsRefused() {
     follower.receiveSnapshotChunk(0, false, "a");
-    ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
+    ReceivedResponse refused = followerWire.call("GET", "/v1/kv?consistency=local");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("has not caught up");
     assertThat(follower.node.eventLoopReads).isOne();

@@ -31,7 +31,7 @@ final class ReadRaceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/v1/kv/late", "/v1/kv"})
+  @ValueSource(strings = {"/v1/kv/late?consistency=local", "/v1/kv?consistency=local"})
   void followerThatHasJustCaughtUpReturnsNothingThatItReadBefore(String target) {
     TestFollower follower = new TestFollower();
     follower.checks.add(
@@ -53,6 +53,7 @@ final class ReadRaceTest {
           follower.receiveSnapshotChunk(1, true, "b");
           return true;
         });
-    assertThat(new Wire(follower).call("GET", "/v1/kv/b").status()).isEqualTo(200);
+    assertThat(new Wire(follower).call("GET", "/v1/kv/b?consistency=local").status())
+        .isEqualTo(200);
   }
 }

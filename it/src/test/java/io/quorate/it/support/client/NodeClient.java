@@ -69,7 +69,7 @@ public final class NodeClient implements WriteTarget {
     return new NodeClient(url, limit, credentials, transport, forwarding);
   }
 
-  /** The same client, whose requests a follower forwards instead of redirecting them. */
+  /** The same client, whose requests a follower forwards even if it is set to redirect. */
   public NodeClient forwarding() {
     return new NodeClient(url, limit, credentials, ownTransport, /* forwarding= */ true);
   }
@@ -117,9 +117,10 @@ public final class NodeClient implements WriteTarget {
   }
 
   /**
-   * The value of a key on this node; empty if there is none.
+   * The value of a key; empty if there is none.
    *
-   * @param query such as {@code consistency=local}, or empty for the node's own default
+   * @param query such as {@code consistency=local}, or empty for a confirmed read, which a follower
+   *     forwards to the leader
    */
   public Optional<VersionedValue> get(String key, String query) {
     return VersionedValue.of(read(key, query));
@@ -139,9 +140,9 @@ public final class NodeClient implements WriteTarget {
     return "/v1/kv/" + URLEncoder.encode(key, StandardCharsets.UTF_8) + "?" + query;
   }
 
-  /** The first page of the node's keys. */
+  /** The first page of the node's own keys. */
   public List<String> keys() {
-    return ok("GET", "/v1/kv").findValuesAsText("key");
+    return ok("GET", "/v1/kv?consistency=local").findValuesAsText("key");
   }
 
   public JsonNode status() {

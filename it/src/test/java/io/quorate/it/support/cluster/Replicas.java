@@ -64,7 +64,7 @@ public final class Replicas {
     for (NodeHandle node : cluster.nodes()) {
       NodeClient client = node.client();
       Map<String, Optional<VersionedValue>> actual = new TreeMap<>();
-      expected.keySet().forEach(key -> actual.put(key, client.get(key, "")));
+      expected.keySet().forEach(key -> actual.put(key, client.get(key, "consistency=local")));
       assertThat(actual)
           .as("contents of %s", node.name())
           .containsExactlyInAnyOrderEntriesOf(expected);

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A client that knows all nodes, but not which one is the leader. The client follows redirects and
- * remembers their target. After a 503 or no response, it sends its next write to the next node. It
- * never retries a write that a node may have accepted.
+ * A client that knows all nodes, but not which one is the leader. The client moves to the leader
+ * when it is redirected, or when a follower has forwarded its write. After a 503 or no response, it
+ * sends its next write to the next node. It never retries a write that a node may have accepted.
  */
 public final class ClusterClient implements WriteTarget {
 
@@ -27,6 +27,9 @@ public final class ClusterClient implements WriteTarget {
 
   /** Where the next write goes first. */
   private volatile NodeClient target;
+
+  /** The epoch in which {@link #target} was last checked; 0 if it has changed since. */
+  private volatile long checkedEpoch;
 
   private ClusterClient(List<NodeClient> nodes) {
     this.nodes = nodes;
@@ -66,6 +69,9 @@ public final class ClusterClient implements WriteTarget {
         if (response.status() != 307) {
           if (response.status() == 503) {
             failOver(node);
+          } else if (response.status() == 200 && response.epoch() != checkedEpoch) {
+            checkedEpoch = response.epoch();
+            moveToLeaderOf(node);
           }
           return response;
         }
@@ -85,6 +91,20 @@ public final class ClusterClient implements WriteTarget {
     if (target.url().equals(failed.url())) {
       index = (index + 1) % nodes.size();
       target = nodes.get(index);
+      checkedEpoch = 0;
+    }
+  }
+
+  /** Stays with a node that leads, or whose leader is not among {@link #nodes}. */
+  private void moveToLeaderOf(NodeClient node) {
+    try {
+      String leaderUrl = node.request("/v1/status").json().path("leader_url").asText();
+      nodes.stream()
+          .filter(known -> known.url().equals(leaderUrl))
+          .findFirst()
+          .ifPresent(leader -> target = leader);
+    } catch (UncheckedIOException noResponse) {
+      failOver(node);
     }
   }
 

@@ -10,7 +10,7 @@ import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import java.util.function.Consumer;
 
-/** GET and HEAD of a page of keys on a follower that has caught up. */
+/** GET and HEAD of a page of keys on a follower, which serves local ones once it has caught up. */
 public final class FollowerKeyList implements Action {
 
   private final FollowerReplica follower;
@@ -24,7 +24,9 @@ public final class FollowerKeyList implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, errors);
+    KeyListRequest read =
+        KeyListRequest.of(
+            exchange.query(), FollowerRead.defaultConsistency(exchange.query()), errors);
     MinVersion minVersion =
         MinVersion.ofListing(exchange.query(), follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {

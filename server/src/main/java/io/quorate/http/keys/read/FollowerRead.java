@@ -8,12 +8,14 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
+import io.quorate.http.text.Query;
+import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** GET and HEAD of a key on a follower that has caught up. */
+/** GET and HEAD of a key on a follower, which serves local reads once it has caught up. */
 public final class FollowerRead implements Action {
 
   private final FollowerReplica follower;
@@ -28,7 +30,8 @@ public final class FollowerRead implements Action {
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
     ReadRequest read =
-        ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), errors);
+        ReadRequest.of(
+            exchange, defaultConsistency(exchange.query()), follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {
@@ -38,6 +41,11 @@ public final class FollowerRead implements Action {
           .whenReached(
               exchange, follower, read.heapBytes(), () -> exchange.respond(read(exchange, read)));
     }
+  }
+
+  /** A follower serves its own data only if the request says so, or limits the data's age. */
+  public static Consistency defaultConsistency(Query query) {
+    return query.has(QueryParameter.MIN_VERSION) ? Consistency.LOCAL : Consistency.CONFIRMED;
   }
 
   private Response read(Exchange exchange, ReadRequest read) {
