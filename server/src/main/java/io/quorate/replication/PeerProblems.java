@@ -2,7 +2,9 @@ package io.quorate.replication;
 
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Identity;
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Membership;
+import io.quorate.core.message.Heartbeat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,16 @@ final class PeerProblems {
           "NODE_URL "
               + identity.nodeUrl()
               + " is not in CLUSTER_URLS: correct one of them, or add this node to the running cluster with the members command",
+          nowNanos);
+    }
+  }
+
+  /** Reports that this node has a disk, and the heartbeat's sender has none. */
+  void checkDisk(Disk disk, Heartbeat heartbeat, long nowNanos) {
+    // Only nodes without a disk have no read lease.
+    if (disk != Disk.NONE && heartbeat.settings().readLeaseNanos() == 0) {
+      report(
+          "this node has a disk, and its cluster keeps data in memory only: set DATA_DIR=none on this node",
           nowNanos);
     }
   }

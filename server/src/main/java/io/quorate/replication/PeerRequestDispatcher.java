@@ -259,6 +259,7 @@ final class PeerRequestDispatcher {
     core.peers()
         .onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
     core.peers().onClusterTime(leadership, message.sentMillis(), now);
+    problems.checkDisk(core.state().disk(), message.heartbeat(), now);
     core.failStop().run(() -> core.guard().onHeartbeat(sender, leadership));
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);

@@ -158,7 +158,8 @@ final class Peer {
       case ACCEPTED -> "has no usable data";
       case BLOCKED_BY_READ_LEASE -> "is still bound by a leader's lease";
       case MIN_WRITE_QUORUM_MISMATCH -> "has a different MIN_WRITE_QUORUM";
-      case READ_LEASE_MISMATCH -> "has a different LEASE_MS from this node, or no DATA_DIR";
+      case READ_LEASE_MISMATCH ->
+          "has a different LEASE_MS from this node, or only one of them has DATA_DIR=none";
       case OTHER_LEADERSHIP ->
           "has voted for another candidate in epoch " + reply.votedFor().epoch();
       case WRONG_PROCESS, UNEXPECTED_CHUNK -> "has restarted";

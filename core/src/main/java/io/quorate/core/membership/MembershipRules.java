@@ -29,7 +29,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
     if (removesLearner) {
       return checkElectionQuorum(leader.followers().spareVoters(nowNanos));
     } else if (!durable) {
-      return "membership changes need a DATA_DIR on every node";
+      return "membership changes are not possible with DATA_DIR=none";
     } else if (config.size() == 1) {
       // If this node lost its disk, it would know of no peers, and would start a second cluster.
       return "a single-node cluster cannot change its membership: restore its backup in a new cluster";

@@ -123,7 +123,7 @@ public final class QuorumChanger {
   /** Why this cluster cannot have a policy; null if it can. */
   private @Nullable String unsupported(Followers followers) {
     if (!durable) {
-      return "changing the minimum write quorum, or making a quorum automatic, needs a DATA_DIR on every node";
+      return "changing the minimum write quorum, or making a quorum automatic, is not possible with DATA_DIR=none";
     } else if (followers.size() == 0) {
       return "a single node has no quorums to change";
     }

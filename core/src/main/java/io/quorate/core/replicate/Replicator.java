@@ -339,10 +339,10 @@ public final class Replicator {
           "has a different MIN_WRITE_QUORUM from this leader's " + settings.initialMinimum();
       case READ_LEASE_MISMATCH ->
           settings.readLeaseNanos() == 0
-              ? "has a DATA_DIR, and this leader has none"
+              ? "has a disk, and this leader has none: set DATA_DIR=none on both"
               : "has a different LEASE_MS from this leader's "
                   + settings.readLeaseNanos() / 1_000_000
-                  + ", or no DATA_DIR";
+                  + ", or DATA_DIR=none";
       default -> null;
     };
   }

@@ -82,7 +82,7 @@ final class MembershipRulesTest {
             new MembershipChangeRequest(NEW, null),
             new MembershipChangeRequest(null, "http://n1"))) {
       assertThat(inMemory.rejection(request, cluster(3), leader, nowNanos))
-          .isEqualTo("membership changes need a DATA_DIR on every node");
+          .isEqualTo("membership changes are not possible with DATA_DIR=none");
     }
   }
 

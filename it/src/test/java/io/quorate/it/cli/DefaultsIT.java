@@ -57,6 +57,24 @@ final class DefaultsIT {
     assertHas(port, "kept");
   }
 
+  @Test
+  void followerOfALeaderWithoutADiskNamesTheSettingThatItLacks() {
+    start(
+        Jars.SERVER,
+        Map.of(
+            "ROLE", "leader",
+            "PORT", Integer.toString(port),
+            "FOLLOWER_URLS", url(port + 1),
+            "DATA_DIR", "none"));
+    start(Jars.SERVER, Map.of("PORT", Integer.toString(port + 1)));
+
+    Eventually.asserted(
+        () ->
+            assertThat(directory.resolve("1.log"))
+                .content()
+                .contains("set DATA_DIR=none on this node"));
+  }
+
   private Process startNode(int at) {
     return start(Jars.SERVER, Map.of("ROLE", "leader", "PORT", Integer.toString(at)));
   }

@@ -89,7 +89,7 @@ public final class RollbackArchive implements RollbackGuard.Archive {
   /** The archive of a node without a data directory, which can only log the loss. */
   public static Fit logOnly(Rollback rollback) {
     LOG.warn(
-        "the cluster has lost this node's confirmed writes after revision {}; without DATA_DIR, they cannot be saved",
+        "the cluster has lost this node's confirmed writes after revision {}; with DATA_DIR=none, they cannot be saved",
         rollback.after());
     return Fit.FITS;
   }
