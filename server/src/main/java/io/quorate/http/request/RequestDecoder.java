@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Decodes requests, and can be paused between two of them. Input then stays undecoded, so a
  * connection at its request limit buffers at most one read. A complete fast-path request is emitted
  * as a {@link FastPathRequest}, and any other as Netty's usual messages. A request fails if Netty's
- * decoder fails, if {@link LineValidator} or {@link ChunkLineValidator} rejects it, or if it times
- * out. Nothing is decoded after a failed request.
+ * decoder fails, if {@link LineValidator}, {@link ChunkLineValidator} or {@link HeadSize} rejects
+ * it, or if it times out. Nothing is decoded after a failed request.
  */
 public final class RequestDecoder extends HttpRequestDecoder {
 
@@ -52,6 +52,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   private final CurrentRoutes currentRoutes;
   private final Caller caller;
   private final LineValidator validator = new LineValidator();
+  private final HeadSize headSize;
   private final ReceiveTimeout timeout;
   private @Nullable ChannelHandlerContext context;
   private boolean paused;
@@ -75,8 +76,8 @@ public final class RequestDecoder extends HttpRequestDecoder {
   public RequestDecoder(CurrentRoutes currentRoutes, HttpOptions options, Caller caller) {
     super(
         new HttpDecoderConfig()
-            .setMaxInitialLineLength(options.heads().maxInitialLineBytes())
-            .setMaxHeaderSize(options.heads().maxHeaderBytes())
+            .setMaxInitialLineLength(HeadSize.maxForwardedLineBytes(options.heads()))
+            .setMaxHeaderSize(HeadSize.maxForwardedHeaderBytes(options.heads()))
             .setHeadersFactory(DefaultHttpHeadersFactory.headersFactory())
             .setMaxChunkSize(
                 Math.max(options.bodies().maxValueBytes(), options.bodies().maxReplicationBytes()))
@@ -85,6 +86,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
             .setUseRfc9112TransferEncoding(true));
     this.currentRoutes = currentRoutes;
     this.caller = caller;
+    this.headSize = new HeadSize(options.heads());
     this.timeout = new ReceiveTimeout(options.timeouts(), this::failPartialRequest);
   }
 
@@ -163,12 +165,28 @@ public final class RequestDecoder extends HttpRequestDecoder {
     if (state == State.HEAD || out.size() == before) {
       countLines(buffer.readerIndex() - start);
     }
+    if (state == State.HEAD) {
+      headSize.addBytes(buffer.readerIndex() - start);
+      if (out.size() > before) {
+        checkHeadSize(out.subList(before, out.size()));
+      }
+    }
     ChunkLineValidator lines = chunkLines;
     if (lines != null) {
       lines.decoded(buffer.readerIndex() - start);
     }
     for (Object decoded : out.subList(before, out.size())) {
       onDecoded((HttpObject) decoded);
+    }
+  }
+
+  /** Fails a head that is too large. A head without a body comes with its empty last content. */
+  private void checkHeadSize(List<Object> decoded) {
+    HttpRequest head = (HttpRequest) decoded.get(0);
+    Exception error = head.decoderResult().isFailure() ? null : headSize.check(head);
+    if (error != null) {
+      head.setDecoderResult(DecoderResult.failure(error));
+      decoded.subList(1, decoded.size()).clear();
     }
   }
 
@@ -204,6 +222,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     if (state == State.NEXT_REQUEST) {
       state = State.HEAD;
       validator.beginHead();
+      headSize.begin();
       if (LineValidator.isLineEnd(buffer)) {
         return InvalidRequestException.malformed(LineValidator.LINE_END);
       }
@@ -270,6 +289,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   @Override
   protected String splitThirdWordInitialLine(byte[] line, int start, int length) {
     validator.word(line, start, length);
+    headSize.setRequestLineBytes(start + length);
     return super.splitThirdWordInitialLine(line, start, length);
   }
 
@@ -283,6 +303,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     AsciiString name = super.splitHeaderName(line, start, length);
     validator.field(name);
+    headSize.addField();
     headBytes += FIELD_BYTES;
     return name;
   }
