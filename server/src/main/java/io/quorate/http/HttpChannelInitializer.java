@@ -104,6 +104,10 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     return connectionLimit;
   }
 
+  NodeLoad load() {
+    return load;
+  }
+
   @Override
   protected void initChannel(Channel channel) {
     Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());

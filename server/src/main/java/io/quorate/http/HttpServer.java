@@ -80,14 +80,6 @@ public final class HttpServer {
     this.options = options;
     this.memory = memory;
     this.credentials = credentials;
-    this.forwarding =
-        toLeader == null
-            ? null
-            : new Forwarding(
-                alwaysForward,
-                new ForwardQueues(toLeader, options.load()),
-                Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
-                this::dispatchToCurrentRole);
     this.budgets = Budgets.of(options, memory, toLeader);
     this.pipeline =
         new HttpChannelInitializer(
@@ -98,6 +90,15 @@ public final class HttpServer {
             connections,
             () -> stopping,
             budgets.counts());
+    this.forwarding =
+        toLeader == null
+            ? null
+            : new Forwarding(
+                alwaysForward,
+                new ForwardQueues(
+                    toLeader, options.load(), pipeline.load(), pipeline.connectionLimit()),
+                Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
+                this::dispatchToCurrentRole);
     memory.onOverdraft(new ConnectionEvictor(memory, connections)::evict);
   }
 

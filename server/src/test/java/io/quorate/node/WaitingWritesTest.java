@@ -185,6 +185,40 @@ final class WaitingWritesTest {
   }
 
   @Test
+  void followerThatIsFullOfWaitersStillGrantsAFreeLock() throws Exception {
+    follower = nodes.start("ROLE", "follower", "MAX_REQUESTS", "4").url();
+    leader = nodes.start("ROLE", "leader", "FOLLOWER_URLS", follower).url();
+    until(() -> nodes.send("PUT", follower + WAIT, "holder").statusCode() == 200);
+    Socket first = enqueue(follower, "first");
+    enqueue(follower, "second");
+
+    HttpResponse<String> refused = nodes.send("PUT", follower + WAIT, "third");
+    assertThat(refused.statusCode()).isEqualTo(429);
+    assertThat(refused.body()).contains("too_many_waiting", "not_applied");
+    assertThat(queued()).isEqualTo(2);
+    String free = follower + WAIT.replace(LOCK, "/v1/kv/free");
+    assertThat(nodes.send("PUT", free, "other").statusCode()).isEqualTo(200);
+    assertHandsOverTo(first, "first");
+  }
+
+  @Test
+  void forwardedReadWaitsForItsRevision() throws Exception {
+    startAndLock();
+    String etag = nodes.get(leader + LOCK).headers().firstValue("etag").orElseThrow();
+    String[] revision = etag.replace("\"", "").split("\\.", -1);
+    String next = revision[0] + "." + (Long.parseLong(revision[1]) + 1);
+    String read = LOCK + "?consistency=confirmed&min_version=" + next;
+    Socket reader = new Socket(InetAddress.getLoopbackAddress(), URI.create(follower).getPort());
+    sockets.add(reader);
+    reader.setSoTimeout(30_000);
+    send(reader, "GET " + read + "&timeout=1h", CLOSE, "");
+    assertThat(nodes.get(follower + read + "&timeout=300ms").statusCode()).isEqualTo(504);
+
+    nodes.send("PUT", leader + LOCK, "next");
+    assertThat(response(reader)).startsWith("HTTP/1.1 200").endsWith("next");
+  }
+
+  @Test
   void forwardedWaitOutlastsItsTimeout() throws Exception {
     startAndLock();
     String target = WAIT.replace("1h", "2s") + "&timeout=100ms";

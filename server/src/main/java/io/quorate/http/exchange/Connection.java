@@ -17,6 +17,9 @@ public interface Connection {
   /** Whether an earlier write of keys has no response yet. Call on the event loop. */
   boolean hasPendingWriteBefore(Exchange exchange);
 
+  /** The bytes of earlier responses that the client has yet to read. Call on the event loop. */
+  long unreadBytesBefore(Exchange exchange);
+
   EventLoop loop();
 
   ConnectionActivity traffic();

@@ -21,6 +21,9 @@ public final class ConnectionActivity {
 
   private long parts;
 
+  /** How many requests for values a follower may forward at once. Invariant: at least 1. */
+  private long forwardWindow = 4;
+
   /** Any thread may read. */
   private volatile boolean usedByLeader;
 
@@ -36,6 +39,14 @@ public final class ConnectionActivity {
 
   public long parts() {
     return parts;
+  }
+
+  public long forwardWindow() {
+    return forwardWindow;
+  }
+
+  public void setForwardWindow(long requests) {
+    forwardWindow = requests;
   }
 
   /** Marks the connection as a leader's. Leaders use some of their connections rarely. */

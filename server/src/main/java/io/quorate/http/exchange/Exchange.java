@@ -395,6 +395,11 @@ public sealed class Exchange permits SampledExchange {
     return connection.hasPendingWriteBefore(this);
   }
 
+  /** Returns the bytes of earlier responses that the client has yet to read. */
+  public long unreadBytesBefore() {
+    return connection.unreadBytesBefore(this);
+  }
+
   /** Returns a number that is the same for all requests of this connection. Thread-safe. */
   public int connectionNumber() {
     return System.identityHashCode(connection);

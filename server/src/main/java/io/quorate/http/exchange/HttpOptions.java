@@ -97,9 +97,15 @@ public record HttpOptions(
    *     get 429
    * @param maxResponseBytes maximum unread response bytes on all connections, beyond which
    *     key-value requests get 503
+   * @param maxForwardedWaits maximum connections to the leader for writes that wait for their
+   *     condition, as far as the limit of open files is concerned
    */
   public record Load(
-      int maxConnections, int maxPipelinedRequests, int maxRequests, long maxResponseBytes) {
+      int maxConnections,
+      int maxPipelinedRequests,
+      int maxRequests,
+      long maxResponseBytes,
+      int maxForwardedWaits) {
 
     /**
      * Unread responses may use the heap size divided by this. They share most bytes with the store.
@@ -111,22 +117,29 @@ public record HttpOptions(
             /* maxConnections= */ 10_000,
             /* maxPipelinedRequests= */ 128,
             /* maxRequests= */ 100_000,
-            /* maxResponseBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+            /* maxResponseBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE,
+            /* maxForwardedWaits= */ Integer.MAX_VALUE);
 
     public Load withMaxConnections(int other) {
-      return new Load(other, maxPipelinedRequests, maxRequests, maxResponseBytes);
+      return new Load(
+          other, maxPipelinedRequests, maxRequests, maxResponseBytes, maxForwardedWaits);
     }
 
     public Load withMaxPipelinedRequests(int other) {
-      return new Load(maxConnections, other, maxRequests, maxResponseBytes);
+      return new Load(maxConnections, other, maxRequests, maxResponseBytes, maxForwardedWaits);
     }
 
     public Load withMaxRequests(int other) {
-      return new Load(maxConnections, maxPipelinedRequests, other, maxResponseBytes);
+      return new Load(
+          maxConnections, maxPipelinedRequests, other, maxResponseBytes, maxForwardedWaits);
+    }
+
+    public Load withMaxForwardedWaits(int other) {
+      return new Load(maxConnections, maxPipelinedRequests, maxRequests, maxResponseBytes, other);
     }
 
     public Load withMaxResponseBytes(long other) {
-      return new Load(maxConnections, maxPipelinedRequests, maxRequests, other);
+      return new Load(maxConnections, maxPipelinedRequests, maxRequests, other, maxForwardedWaits);
     }
   }
 

@@ -27,6 +27,7 @@ final class ConnectionPool {
 
   private final int laneCapacity;
   private final int capacity;
+  private final int maxIdle;
   private final Supplier<Future<Channel>> connect;
   private final Predicate<Channel> isUsable;
 
@@ -46,14 +47,17 @@ final class ConnectionPool {
   /**
    * @param capacity of all lanes together. If it equals {@code laneCapacity}, the pool is for one
    *     lane, which may take all of it
+   * @param maxIdle how many unused connections stay open
    */
   ConnectionPool(
       int laneCapacity,
       int capacity,
+      int maxIdle,
       Supplier<Future<Channel>> connect,
       Predicate<Channel> isUsable) {
     this.laneCapacity = laneCapacity;
     this.capacity = capacity;
+    this.maxIdle = maxIdle;
     this.connect = connect;
     this.isUsable = isUsable;
   }
@@ -80,6 +84,9 @@ final class ConnectionPool {
     idle.push(channel);
     credit(share);
     serve();
+    if (idle.size() > maxIdle) {
+      idle.removeLast().close();
+    }
   }
 
   boolean isExhausted(Lane lane) {

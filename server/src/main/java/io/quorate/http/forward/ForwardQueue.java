@@ -3,11 +3,10 @@ package io.quorate.http.forward;
 import io.netty.channel.EventLoop;
 import io.quorate.access.TlsFailure;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.wire.NodeLoad;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderSearch;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards requests of one client connection in their order, pipelined on one connection to the
  * leader. A request that needs another {@link Lane} waits for the earlier ones. Requests also wait
- * while there is no leader. A queue ends when it is empty. Owned by the client connection's event
- * loop.
+ * while there is no leader, and for the {@link ResponseWindow}. A queue ends when it is empty.
+ * Owned by the client connection's event loop.
  */
 final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   /** Backoff before the first retry. Doubles on each retry, up to {@link #MAX_BACKOFF_MILLIS}. */
@@ -44,6 +43,8 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private final FollowerReplica follower;
   private final LeaderSearch search;
   private final LeaderConnections connections;
+  private final NodeLoad load;
+  private final ResponseWindow window = new ResponseWindow();
   private final EventLoop loop;
   private final Runnable onEnd;
   private final Future<?> polling;
@@ -61,7 +62,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   private enum State {
     READY,
-    /** Waits for a leader, or for the end of a backoff. */
+    /** Waits for a leader, for the client to read, or for the end of a backoff. */
     WAITING,
     CONNECTING,
     ENDED
@@ -81,6 +82,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private int waitsForUrl;
   private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
+  /** The next pause while the client has not read its responses. Doubles as the backoff does. */
+  private long clientPauseMillis = 1;
+
   /** The URL of the last attempt. */
   private String leaderUrl = "";
 
@@ -93,12 +97,14 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   ForwardQueue(
       FollowerReplica follower,
       LeaderConnections connections,
+      NodeLoad load,
       Lane lane,
       EventLoop loop,
       Runnable onEnd) {
     this.follower = follower;
     this.search = follower.node().leaderSearch();
     this.connections = connections;
+    this.load = load;
     this.lane = lane;
     this.loop = loop;
     this.onEnd = onEnd;
@@ -114,7 +120,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   void add(ForwardedRequest request) {
     Exchange exchange = request.exchange();
-    if (lane.equals(Lane.WAIT)) {
+    if (exchange.isWaitingWrite() && !request.isLocal()) {
       exchange.whenDropped(this::drop, this::endWait);
     } else {
       exchange.whenDropped(this::drop);
@@ -147,10 +153,22 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       executeLocalRequests();
       if (unsent.isEmpty()) {
         end();
+      } else if (isHeldBack()) {
+        awaitClient();
       } else {
         findLeader(unsent.element());
       }
     }
+  }
+
+  private boolean isHeldBack() {
+    return !unsent.isEmpty() && window.holdsBack(unsent.element());
+  }
+
+  private void awaitClient() {
+    state = State.WAITING;
+    loop.schedule(this::resume, clientPauseMillis, TimeUnit.MILLISECONDS);
+    clientPauseMillis = Math.min(2 * clientPauseMillis, MAX_BACKOFF_MILLIS);
   }
 
   private void executeLocalRequests() {
@@ -181,11 +199,6 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     boolean waits = lane.equals(Lane.WAIT);
     if (url != null && (waits || lane.isOrdered()) && first.exchange().followsPendingWrite()) {
       retryLater("has not completed an earlier write of this connection");
-    } else if (url != null && waits && connections.isExhausted(loop, url, lane)) {
-      String reason = "too many writes wait through this node; send them to the leader";
-      Problem full = Problem.of(ErrorCode.TOO_MANY_WAITING, reason);
-      unsent.remove().decline(exchange -> exchange.refuse(full), url, reason);
-      end();
     } else if (url != null) {
       connect(url, first.urgency());
     } else if (found.isPresent() && waitsForUrl++ < MAX_WAITS_FOR_URL) {
@@ -290,13 +303,15 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private boolean canSend() {
     return !unsent.isEmpty()
         && !unsent.element().isLocal()
-        && lane.accepts(unsent.element().lane());
+        && lane.accepts(unsent.element().lane())
+        && !isHeldBack();
   }
 
   private void sendAll(LeaderConnectionHandler open) {
     while (open.equals(connection) && canSend()) { // a send may fail at once
       ForwardedRequest request = unsent.remove();
       sent.add(request);
+      window.onSent(request);
       open.send(request.beginAttempt(open.host()), this);
     }
   }
@@ -307,6 +322,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     boolean replaced = current != null && !current.equals(leaderUrl);
     pollsSinceReplaced = replaced ? pollsSinceReplaced + 1 : 0;
     boolean abandon = pollsSinceReplaced > 1; // which gives a former leader time to respond
+    postponeHeldBack();
     Predicate<ForwardedRequest> overdue = each -> each.remainingNanos() + each.graceNanos() < 0;
     giveUp(returned, overdue, retryReason);
     giveUp(unsent, overdue, "did not respond in time");
@@ -335,6 +351,18 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   /**
+   * Stops the clock of requests that wait only because earlier responses take time to arrive or to
+   * be read. The leader would not have read these requests yet.
+   */
+  private void postponeHeldBack() {
+    long pollNanos = TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
+    LeaderConnectionHandler open = connection;
+    if (isHeldBack() && (open == null || open.silenceNanos(System.nanoTime()) < pollNanos)) {
+      unsent.forEach(each -> each.postponeDeadline(pollNanos));
+    }
+  }
+
+  /**
    * A former leader gets only the default timeout. With a client's own, one that hangs could block
    * the later requests of this queue for an hour.
    */
@@ -342,6 +370,12 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     long replacedNanos = TimeUnit.MILLISECONDS.toNanos(pollsSinceReplaced * POLL_MILLIS);
     return Math.min(silenceNanos, replacedNanos)
         > follower.defaultTimeoutNanos() + sent.element().graceNanos();
+  }
+
+  @Override
+  public @Nullable BufferedBody newLargeBody() {
+    ForwardedRequest request = sent.element();
+    return request.isSnapshot() ? null : new BufferedBody(request.exchange(), load);
   }
 
   @Override
@@ -354,15 +388,29 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     String reason = request.retryReason(response);
     if (reason == null) {
       backoffMillis = INITIAL_BACKOFF_MILLIS;
+      clientPauseMillis = 1;
+      window.onResponse(request, response.retainedBytes());
       giveUpOvertakenBy(request);
-      request.complete(leaderUrl, response);
+      relay(request, response);
     } else {
-      request.keepTicket(response);
+      request.prepareRetry(response);
       response.release();
       retryReason = reason;
       returned.add(request);
     }
     advance();
+  }
+
+  private void relay(ForwardedRequest request, Response response) {
+    if (response.parts() instanceof BufferedBody body && body.isDiscarded()) {
+      request.onResponseLost();
+      request.decline(
+          exchange -> exchange.refuse(NodeLoad.largeResponsesFull()),
+          leaderUrl,
+          "its response does not fit into this node's memory");
+    } else {
+      request.complete(leaderUrl, response);
+    }
   }
 
   @Override
@@ -386,7 +434,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     if (sent.size() == 1) {
       connection = null;
     }
-    return sent.remove();
+    ForwardedRequest request = sent.remove();
+    window.onEnded(request);
+    return request;
   }
 
   /** A write that is resent after a later one has completed could overwrite it. */

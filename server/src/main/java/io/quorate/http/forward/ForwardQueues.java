@@ -4,6 +4,8 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.WaitBudget;
+import io.quorate.http.wire.ConnectionLimit;
+import io.quorate.http.wire.NodeLoad;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.FollowerReplica;
 import java.util.Map;
@@ -14,19 +16,31 @@ import org.jspecify.annotations.Nullable;
 public final class ForwardQueues {
   private final LeaderConnections connections;
   private final LaneShares shares;
+  private final NodeLoad load;
 
   /** Each entry is used only by the event loop of its connection. */
   private final Map<Caller, ForwardQueue> queues = new ConcurrentHashMap<>();
 
-  public ForwardQueues(LeaderConnections connections, HttpOptions.Load limits) {
+  public ForwardQueues(
+      LeaderConnections connections,
+      HttpOptions.Load limits,
+      NodeLoad load,
+      ConnectionLimit connectionLimit) {
     this.connections = connections;
-    this.shares = new LaneShares(limits);
+    this.shares = new LaneShares(limits, connectionLimit);
+    this.load = load;
   }
 
   /** Adds a request to its queue, or refuses it. */
   void forward(Exchange exchange, FollowerReplica follower, MemoryAccount bodies) {
     Lane lane = LaneSelector.select(exchange, follower.membership());
     Runnable releaseShare = shares.tryCharge(lane, exchange, bodies);
+    if (releaseShare == null && lane.equals(Lane.WAIT)) {
+      // The write cannot wait, but its condition may hold already: waiters keep nobody from a free
+      // lock.
+      lane = LaneSelector.ofWrite(exchange.query(), follower.membership());
+      releaseShare = shares.tryCharge(lane, exchange, bodies);
+    }
     if (releaseShare == null) {
       // On an open connection, refusals would pile up behind a blocked request, up to MAX_REQUESTS.
       exchange.respond(exchange.refusal(WaitBudget.full()).closing());
@@ -40,14 +54,14 @@ public final class ForwardQueues {
   }
 
   private ForwardQueue queueFor(Exchange exchange, FollowerReplica follower, Lane lane) {
-    if (!lane.isOrdered()) {
-      return new ForwardQueue(follower, connections, lane, exchange.loop(), () -> {});
+    if (!lane.isOrdered() || exchange.isWaitingWrite()) {
+      return new ForwardQueue(follower, connections, load, lane, exchange.loop(), () -> {});
     }
     return queues.computeIfAbsent(
         exchange.caller(),
         caller ->
             new ForwardQueue(
-                follower, connections, lane, exchange.loop(), () -> queues.remove(caller)));
+                follower, connections, load, lane, exchange.loop(), () -> queues.remove(caller)));
   }
 
   /** Returns the queue of the request's connection; null if nothing is being forwarded. */

@@ -1,5 +1,7 @@
 package io.quorate.http.forward;
 
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -7,6 +9,7 @@ import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
@@ -20,6 +23,7 @@ import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.peer.format.Formats;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +57,18 @@ final class ForwardedRequest {
   private static final Pattern REDIRECT_TICKET =
       Pattern.compile("(?m)^location: .*&ticket=([0-9]{1,18})$");
 
+  private static final byte[] GET_OPERATION = "\"get\"".getBytes(StandardCharsets.US_ASCII);
+
+  /** The wait of a write for which this node has no place among its waiting ones. */
+  private static final long SHORTEST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
   private final Exchange exchange;
   private final Lane lane;
   private final MemoryAccount bodies;
   private final Runnable releaseShare;
   private final long startNanos;
-  private final long deadlineNanos;
+  private final boolean mayReturnValues;
+  private long deadlineNanos;
 
   /** Executes the request if it arrived after this node became the leader; else null. */
   private final @Nullable Action local;
@@ -80,6 +90,12 @@ final class ForwardedRequest {
 
   /** Whether part of the timeout has been used up. */
   private boolean waited;
+
+  /**
+   * Whether a read with {@code min_version} is sent as an ordinary read that does not wait. The
+   * leader mostly has the revision, and such a read must not queue behind those that do wait.
+   */
+  private boolean probing;
 
   /**
    * @param bodies the budget in which the caller has reserved the body
@@ -107,6 +123,11 @@ final class ForwardedRequest {
     this.timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), defaultTimeoutNanos, new ValidationErrors());
     this.wait = exchange.isWaitingWrite() ? parseWait(exchange.query()) : null;
+    if (wait != null && !lane.equals(Lane.WAIT)) {
+      this.wait = new WaitParameters(SHORTEST_WAIT_NANOS, SHORTEST_WAIT_NANOS, wait.ticket());
+    }
+    this.probing = lane.equals(Lane.AWAITED_VERSION);
+    this.mayReturnValues = local == null && wait == null && requestsValues(exchange);
     this.deadlineNanos = startNanos + waitNanos() + timeoutNanos;
   }
 
@@ -132,6 +153,32 @@ final class ForwardedRequest {
     return errors.any() ? null : parsed;
   }
 
+  /** Guesses for a batch, which a follower does not parse. Only the pace depends on the guess. */
+  private static boolean requestsValues(Exchange exchange) {
+    if (!exchange.isWrite()) {
+      return !exchange.isHead() && exchange.isKeyValueRequest();
+    }
+    return exchange.target().path().equals(Paths.BATCH)
+        && ByteBufUtil.indexOf(
+                Unpooled.wrappedBuffer(GET_OPERATION), Unpooled.wrappedBuffer(exchange.body()))
+            >= 0;
+  }
+
+  /** Whether the response may be much larger than the request. */
+  boolean mayReturnValues() {
+    return mayReturnValues;
+  }
+
+  /** Whether the response may be too large to buffer. */
+  boolean isSnapshot() {
+    return exchange.target().path().equals(Paths.SNAPSHOT);
+  }
+
+  /** Whether the client wants to wait, but the lane for that was full. */
+  private boolean isWaitCutShort() {
+    return wait != null && !lane.equals(Lane.WAIT);
+  }
+
   private long waitNanos() {
     return wait == null ? 0 : wait.pollNanos();
   }
@@ -140,9 +187,10 @@ final class ForwardedRequest {
     return wait != null;
   }
 
-  /** Takes a waiting write's place at a former leader along to the next attempt. */
-  void keepTicket(Response redirect) {
-    Matcher ticket = REDIRECT_TICKET.matcher(redirect.fields());
+  /** Ends a probe, and takes a waiting write's place at a former leader to the next attempt. */
+  void prepareRetry(Response response) {
+    probing = false;
+    Matcher ticket = REDIRECT_TICKET.matcher(response.fields());
     if (wait != null && ticket.find()) {
       wait = wait.withTicket(Long.parseLong(ticket.group(1)));
     }
@@ -153,7 +201,7 @@ final class ForwardedRequest {
   }
 
   Lane lane() {
-    return lane;
+    return probing ? Lane.READ : lane;
   }
 
   boolean arrivedAfter(ForwardedRequest other) {
@@ -162,6 +210,10 @@ final class ForwardedRequest {
 
   long remainingNanos() {
     return deadlineNanos - System.nanoTime();
+  }
+
+  void postponeDeadline(long nanos) {
+    deadlineNanos += nanos;
   }
 
   Urgency urgency() {
@@ -201,12 +253,12 @@ final class ForwardedRequest {
 
   /** Returns the path and query, with the timeout and the wait reduced to the remaining time. */
   private String target() {
-    if (!waited) {
+    if (!waited && !probing && !isWaitCutShort()) {
       return exchange.target().at("");
     }
     Query query =
         wait == null ? exchange.query() : wait.resume(exchange.query(), sentNanos - startNanos);
-    long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
+    long leftMillis = probing ? 1 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
     return exchange
         .target()
         .with(query.with(QueryParameter.TIMEOUT, leftMillis + "ms").text())
@@ -239,6 +291,11 @@ final class ForwardedRequest {
     if (response.status().equals(HttpResponseStatus.TEMPORARY_REDIRECT)) {
       return "no longer leads";
     }
+    if (probing
+        && response.status().codeClass() == HttpStatusClass.SERVER_ERROR
+        && remainingNanos() > 0) {
+      return "has not reached min_version";
+    }
     // A not_applied outcome holds for this attempt only.
     return mayBeApplied && RETRYABLE_STATUSES.contains(response.status().code())
         ? "is currently rejecting writes"
@@ -254,6 +311,14 @@ final class ForwardedRequest {
           "refused a second copy of the request with "
               + response.status()
               + ", but the first may still be applied");
+    } else if (isWaitCutShort()
+        && response.status().equals(HttpResponseStatus.PRECONDITION_FAILED)) {
+      response.release();
+      release();
+      exchange.refuse(
+          Problem.of(
+              ErrorCode.TOO_MANY_WAITING,
+              "the condition does not hold, and too many writes wait through this node already"));
     } else {
       exchange.countAs(0); // the leader has counted it
       if (exchange instanceof SampledExchange sampled) {

@@ -12,7 +12,7 @@ package io.quorate.http.forward;
 record Lane(Kind kind, int followers, int zones) {
 
   enum Kind {
-    /** Reads, which wait for no quorum. But their clients may be slow to take a large response. */
+    /** Reads, which wait for no quorum. */
     READ,
     /** Writes that need less than the default. They can succeed while default writes cannot. */
     LOW_QUORUM,
@@ -23,11 +23,11 @@ record Lane(Kind kind, int followers, int zones) {
     HIGH_QUORUM,
     /** Writes that wait for their condition. */
     WAIT,
-    /** Unbounded streams, and snapshots. */
+    /** Unbounded streams. */
     STREAM,
     /** Requests for the reports of other members, which may be frozen. */
     REPORT,
-    /** The requests of administrators and of this node itself. */
+    /** The requests of this node and of administrators. The leader serves few snapshots at once. */
     CONTROL
   }
 
@@ -35,9 +35,12 @@ record Lane(Kind kind, int followers, int zones) {
   static final Lane DEFAULT_QUORUM = of(Kind.DEFAULT_QUORUM);
   static final Lane AWAITED_VERSION = of(Kind.HIGH_QUORUM);
 
-  /** Requests that any slow follower can delay. */
+  /** Writes that any slow follower can delay. */
   static final Lane ALL_FOLLOWERS =
       new Lane(Kind.HIGH_QUORUM, Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  /** Comparisons of the replicas, which may take long although every follower is fast. */
+  static final Lane CONVERGENCE = new Lane(Kind.HIGH_QUORUM, Integer.MAX_VALUE, 0);
 
   static final Lane WAIT = of(Kind.WAIT);
   static final Lane STREAM = of(Kind.STREAM);

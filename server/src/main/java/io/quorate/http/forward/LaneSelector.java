@@ -24,7 +24,7 @@ final class LaneSelector {
       return Lane.WAIT;
     }
     String path = exchange.target().path();
-    if (path.equals(Paths.FIGURES) || path.equals(Paths.SNAPSHOT)) {
+    if (path.equals(Paths.FIGURES)) {
       return Lane.STREAM;
     }
     Permission permission = exchange.match().permission();
@@ -35,7 +35,7 @@ final class LaneSelector {
       return ofWrite(exchange.query(), members);
     }
     if (path.equals(Paths.CONVERGENCE)) {
-      return Lane.ALL_FOLLOWERS;
+      return Lane.CONVERGENCE;
     }
     return exchange.query().has(QueryParameter.MIN_VERSION) ? Lane.AWAITED_VERSION : Lane.READ;
   }

@@ -4,6 +4,7 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.WaitBudget;
+import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.memory.MemoryAccount;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,12 +31,14 @@ final class LaneShares {
   }
 
   private final HttpOptions.Load limits;
+  private final ConnectionLimit connectionLimit;
 
   /** The number of nodes limits the number of quorums, and so of entries. */
   private final Map<Lane, Usage> lanes = new HashMap<>();
 
-  LaneShares(HttpOptions.Load limits) {
+  LaneShares(HttpOptions.Load limits, ConnectionLimit connectionLimit) {
     this.limits = limits;
+    this.connectionLimit = connectionLimit;
   }
 
   /**
@@ -57,11 +60,25 @@ final class LaneShares {
       if (!hasPlace(usage, caller) || !(hasReserve || hasMemory(usage, exchange, bodies))) {
         return null;
       }
+      boolean waits = lane.equals(Lane.WAIT);
+      if (waits && !hasConnectionForWait(usage)) {
+        return null;
+      }
+      Runnable creditConnection = waits ? connectionLimit.chargeMemory() : () -> {};
       usage.connections.merge(caller, 1, Integer::sum);
       usage.requests++;
       usage.bytes += bytes;
-      return () -> credit(usage, caller, bytes);
+      return () -> {
+        credit(usage, caller, bytes);
+        creditConnection.run();
+      };
     }
+  }
+
+  /** Each waiting write has its own connection to the leader, even if its client pipelines it. */
+  private boolean hasConnectionForWait(Usage usage) {
+    return usage.requests < Math.min(limits.maxForwardedWaits(), limits.maxConnections() / 2)
+        && connectionLimit.fitInMemory(usage.requests + 1);
   }
 
   private boolean hasPlace(Usage usage, Caller caller) {

@@ -45,9 +45,14 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     /** The request failed without a response. The leader may have executed it. */
     void onFailure(String reason);
 
-    /** Larger bodies are streamed instead of buffered. */
+    /** A larger body comes as {@link Response#parts}. */
     default int maxBufferedBytes() {
       return 64 << 10;
+    }
+
+    /** Returns what takes such a body as it arrives; null to stream it at its reader's pace. */
+    default @Nullable BufferedBody newLargeBody() {
+      return null;
     }
   }
 
@@ -74,8 +79,11 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** Null until the response head arrives. */
   private @Nullable HttpResponse head;
 
-  /** The body received so far, unless it is being streamed. */
+  /** The received bytes of the body that are neither in {@link #large} nor being streamed. */
   private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
+
+  /** The large body being received for the oldest pending request, or null. */
+  private @Nullable BufferedBody large;
 
   /** The body being streamed, or null. */
   private @Nullable StreamedBody streaming;
@@ -143,6 +151,9 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
     List<Pending> failed = List.copyOf(pending);
     pending.clear();
+    if (large != null) {
+      large.close();
+    }
     Channel open = reset();
     open.close();
     release.accept(open);
@@ -155,6 +166,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** Clears the state of the current response. */
   private Channel reset() {
     streaming = null;
+    large = null;
     head = null;
     buffered.release();
     buffered = Unpooled.EMPTY_BUFFER;
@@ -198,37 +210,43 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   private void onContent(
       ChannelHandlerContext ctx, HttpResponse responseHead, HttpContent content) {
-    boolean last = content instanceof LastHttpContent;
-    StreamedBody body = streaming;
-    if (body != null) {
-      body.add(content.content().retain());
+    if (streaming != null) {
+      streaming.add(content.content().retain());
     } else {
       buffered.writeBytes(content.content());
-      boolean events = responseHead.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
-      int maxBytes = pending.element().receiver().maxBufferedBytes();
-      if (!last && (events || buffered.readableBytes() > maxBytes)) {
-        body = new StreamedBody(ctx.channel(), length(responseHead), events, this::fail);
-        body.add(buffered);
-        buffered = Unpooled.EMPTY_BUFFER;
-        streaming = body;
-        pending
-            .remove()
-            .receiver()
-            .onResponse(ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body));
-      }
     }
-    if (last) {
-      finish(responseHead, body);
+    if (content instanceof LastHttpContent) {
+      finish(responseHead, streaming);
+    } else if (streaming == null) {
+      passOnIfLarge(ctx, responseHead);
     }
+  }
+
+  private void passOnIfLarge(ChannelHandlerContext ctx, HttpResponse responseHead) {
+    Receiver receiver = pending.element().receiver();
+    boolean events = responseHead.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
+    if (!events && buffered.readableBytes() <= receiver.maxBufferedBytes()) {
+      return;
+    }
+    if (large == null && !events) {
+      large = receiver.newLargeBody();
+    }
+    if (large != null) {
+      large.add(buffered);
+      buffered.clear();
+      return;
+    }
+    StreamedBody body = new StreamedBody(ctx.channel(), length(responseHead), events, this::fail);
+    body.add(buffered);
+    buffered = Unpooled.EMPTY_BUFFER;
+    streaming = body;
+    pending.remove();
+    receiver.onResponse(ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body));
   }
 
   private void finish(HttpResponse responseHead, @Nullable StreamedBody body) {
     Pending request = body == null ? pending.remove() : null;
-    Response complete =
-        request == null
-            ? null
-            : ForwardedHeaders.response(
-                responseHead, buffered.retain(), headBody(request.method(), responseHead));
+    Response complete = request == null ? null : completeResponse(request, responseHead);
     Channel open = reset();
     open.config().setAutoRead(true); // backpressure may have turned it off
     if (HttpUtil.isKeepAlive(responseHead)) {
@@ -244,6 +262,17 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     } else if (request != null && complete != null) {
       request.receiver().onResponse(complete);
     }
+  }
+
+  private Response completeResponse(Pending request, HttpResponse responseHead) {
+    BufferedBody body = large;
+    if (body == null) {
+      return ForwardedHeaders.response(
+          responseHead, buffered.retain(), headBody(request.method(), responseHead));
+    }
+    body.add(buffered);
+    body.end();
+    return ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body);
   }
 
   /** A HEAD response declares a length but has no body. */

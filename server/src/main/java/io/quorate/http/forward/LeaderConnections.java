@@ -29,6 +29,9 @@ public final class LeaderConnections {
 
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
+  /** A redirect repeats the request's target, which may have three times a client's limit. */
+  private static final int MAX_HEADER_BYTES = 32 << 10;
+
   private static final int MAX_CONTROL_POOL_SIZE = 8;
 
   /** The lanes of all quorums but the default together have the connections of this many lanes. */
@@ -144,7 +147,8 @@ public final class LeaderConnections {
   private ConnectionPool pool(PoolKey key) {
     int laneCapacity =
         switch (key.kind()) {
-          case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, STREAM, WAIT -> poolSize;
+          case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM, STREAM -> poolSize;
+          case WAIT -> Integer.MAX_VALUE; // LaneShares limits these for the whole node
           case REPORT, CONTROL -> MAX_CONTROL_POOL_SIZE;
         };
     int lanes = key.kind() == Lane.Kind.HIGH_QUORUM ? QUORUM_LANES : 1;
@@ -154,6 +158,7 @@ public final class LeaderConnections {
             new ConnectionPool(
                 laneCapacity,
                 lanes * laneCapacity,
+                key.kind() == Lane.Kind.WAIT ? poolSize : lanes * laneCapacity,
                 () -> connect(key),
                 LeaderConnections::isUsable));
   }
@@ -188,7 +193,11 @@ public final class LeaderConnections {
                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true))
         .addLast(
             new HttpClientCodec(
-                new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
+                new HttpDecoderConfig()
+                    .setMaxChunkSize(MAX_CHUNK_BYTES)
+                    .setMaxHeaderSize(MAX_HEADER_BYTES),
+                false,
+                true))
         .addLast(new LeaderConnectionHandler(host, pool::release, () -> pool.isAwaited(channel)));
   }
 }

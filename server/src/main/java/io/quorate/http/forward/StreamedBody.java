@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response body streamed from the leader to a client, with backpressure: reading from the leader
- * pauses while too much is queued. Owned by the event loop that both connections share.
+ * A snapshot or events, streamed from the leader to a client with backpressure: reading from the
+ * leader pauses while too much is queued. Owned by the event loop that both connections share.
  */
 final class StreamedBody implements BodyParts {
 

@@ -89,7 +89,8 @@ public final class ConnectionLimit {
     return fitInMemory(1);
   }
 
-  private boolean fitInMemory(int connections) {
+  /** Whether the memory suffices for this many further connections. */
+  public boolean fitInMemory(int connections) {
     return heap.fits(connections * HEAP_BYTES)
         && (!usesTls.getAsBoolean() || offHeap.fits(connections * TLS_BYTES));
   }
@@ -98,17 +99,20 @@ public final class ConnectionLimit {
     if (!acquire(clients, channel)) {
       return false;
     }
+    Runnable credit = chargeMemory();
+    channel.closeFuture().addListener(closed -> credit.run());
+    return true;
+  }
+
+  /** Charges the memory of one connection. Run the result once, to credit it. */
+  public Runnable chargeMemory() {
     long tlsBytes = usesTls.getAsBoolean() ? TLS_BYTES : 0;
     heap.add(HEAP_BYTES);
     offHeap.add(tlsBytes);
-    channel
-        .closeFuture()
-        .addListener(
-            closed -> {
-              heap.release(HEAP_BYTES);
-              offHeap.release(tlsBytes);
-            });
-    return true;
+    return () -> {
+      heap.release(HEAP_BYTES);
+      offHeap.release(tlsBytes);
+    };
   }
 
   private static boolean acquire(Semaphore permits, Channel channel) {

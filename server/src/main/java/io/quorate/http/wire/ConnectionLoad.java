@@ -130,6 +130,11 @@ final class ConnectionLoad {
     }
   }
 
+  /** The bytes of the responses that have left the queue, and that the socket has not accepted. */
+  long sendingBytes() {
+    return unwrittenBytes + unsentBytes;
+  }
+
   /** Whether response bytes are waiting in the outbound buffer. */
   boolean isSending(ChannelHandlerContext ctx) {
     return unsent(ctx) > 0;

@@ -262,6 +262,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   @Override
+  public long unreadBytesBefore(Exchange exchange) {
+    return load.sendingBytes() + pending.heldBytesBefore(exchange);
+  }
+
+  @Override
   public EventLoop loop() {
     return context().channel().eventLoop();
   }
@@ -336,6 +341,10 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (readingBatch) {
       writeReadyResponses(ctx);
     } else {
+      if (response.parts() != null) {
+        // Many large responses may complete before the drain, and each has to see the others.
+        load.setPending(pending.size(), pending.heldBytes());
+      }
       scheduleDrain(ctx);
     }
   }

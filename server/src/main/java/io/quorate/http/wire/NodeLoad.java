@@ -61,7 +61,7 @@ public final class NodeLoad {
   }
 
   /** Counts response bytes towards the limit on unread responses. */
-  void addResponseBytes(long delta) {
+  public void addResponseBytes(long delta) {
     responses.add(delta);
   }
 
@@ -126,9 +126,34 @@ public final class NodeLoad {
       return response;
     }
     response.release();
-    return exchange.refusal(
-        Problem.of(
-            ErrorCode.ANSWERS_FULL,
-            "this node's memory for large responses is exhausted; retry later"));
+    return exchange.refusal(largeResponsesFull());
+  }
+
+  public static Problem largeResponsesFull() {
+    return Problem.of(
+        ErrorCode.ANSWERS_FULL, "this node's memory for large responses is exhausted; retry later");
+  }
+
+  /**
+   * Whether a follower may receive more of a large response from the leader. Only the other
+   * responses count against the limit, so that one of any size can pass. The response to a write
+   * gets twice the limit, because its loss leaves the outcome unknown.
+   *
+   * @param receivedBytes what the response is already charged
+   */
+  public boolean admitsMoreOfRelayed(Exchange exchange, long receivedBytes) {
+    if (!exchange.isKeyValueRequest()) {
+      return true;
+    }
+    if (memory.isOverdrawn()) {
+      return false;
+    }
+    if (exchange.isWrite()) {
+      return (responses.usedBytes() - receivedBytes) / 2 < maxResponseBytes;
+    }
+    responses.release(receivedBytes);
+    boolean fullWithoutIt = responses.isFull();
+    responses.add(receivedBytes);
+    return !fullWithoutIt;
   }
 }

@@ -76,6 +76,22 @@ final class PendingRequests {
         .anyMatch(each -> each.response() == null && each.isWrite() && each.isKeyValueRequest());
   }
 
+  /** Returns the total body size of the queued responses that precede this request. */
+  long heldBytesBefore(Exchange exchange) {
+    if (heldBytes == 0) {
+      return 0;
+    }
+    long bytes = 0;
+    for (Exchange each : queue) {
+      if (each.equals(exchange)) {
+        break;
+      }
+      Response response = each.response();
+      bytes += response == null ? 0 : response.retainedBytes();
+    }
+    return bytes;
+  }
+
   List<Exchange> waitingWrites() {
     return queue.stream().filter(Exchange::isWaitingWrite).toList();
   }

@@ -21,10 +21,11 @@ public record DescriptorBudget(long limit) {
   /** Enough for the files, the peers of the largest cluster, forwarding and excess connections. */
   private static final long MAX_RESERVE = 4096;
 
-  /**
-   * A large lane of forwarding may use the limit divided by this, and all lanes seven times that.
-   */
+  /** A large lane of forwarding may use the limit divided by this. */
   private static final int FORWARDING_SHARE = 20;
+
+  /** All lanes together have the connections of this many large ones. */
+  private static final int FORWARDING_LANES = 7;
 
   private static final Path LINUX_LIMITS = Path.of("/proc/self/limits");
   private static final Pattern OPEN_FILES = Pattern.compile("Max open files +([0-9]{1,18}) ");
@@ -61,6 +62,13 @@ public record DescriptorBudget(long limit) {
     return (int)
         Math.max(
             1, Math.min(LeaderConnections.MAX_POOL_SIZE, limit / FORWARDING_SHARE / eventLoops));
+  }
+
+  /** How many waiting writes the node may forward. Each has its own connection to the leader. */
+  int forwardedWaits(int clientConnections) {
+    long lane = Math.max(1, limit / FORWARDING_SHARE);
+    long spare = limit - clientConnections - Math.max(MAX_RESERVE, FORWARDING_LANES * lane);
+    return (int) Math.min(Integer.MAX_VALUE, Math.max(lane, spare));
   }
 
   /** A one-line warning if the limit allows fewer connections than are configured. */

@@ -42,9 +42,11 @@ public final class HttpVariables {
   }
 
   private static Load load(Environment environment) throws InvalidVariableException {
+    DescriptorBudget descriptors = DescriptorBudget.ofThisNode();
+    int connections = descriptors.clientConnections(configuredConnections(environment));
     return Load.DEFAULT
-        .withMaxConnections(
-            DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)))
+        .withMaxConnections(connections)
+        .withMaxForwardedWaits(descriptors.forwardedWaits(connections))
         .withMaxRequests((int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24))
         .withMaxResponseBytes(
             environment.bytes(Variable.MAX_ANSWER_BYTES, Load.DEFAULT.maxResponseBytes()));

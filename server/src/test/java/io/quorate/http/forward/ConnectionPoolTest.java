@@ -18,7 +18,7 @@ final class ConnectionPoolTest {
 
   @Test
   void releasedConnectionGoesToTheOldestWaiterThatHasNotWithdrawn() {
-    var pool = new ConnectionPool(1, 1, this::connect, any -> true);
+    var pool = new ConnectionPool(1, 1, 1, this::connect, any -> true);
     Promise<Channel> holder = acquire(pool, Lane.READ);
     Promise<Channel> withdrawn = acquire(pool, Lane.READ);
     Promise<Channel> next = acquire(pool, Lane.READ);
@@ -33,7 +33,7 @@ final class ConnectionPoolTest {
 
   @Test
   void renewalGoesFirstAndARequestNearItsDeadlineLast() {
-    var pool = new ConnectionPool(1, 1, this::connect, any -> true);
+    var pool = new ConnectionPool(1, 1, 1, this::connect, any -> true);
     Lane lane = Lane.DEFAULT_QUORUM;
     long now = System.nanoTime();
     long hour = TimeUnit.HOURS.toNanos(1);
@@ -52,7 +52,7 @@ final class ConnectionPoolTest {
 
   @Test
   void blockedLanesLeaveConnectionsToFurtherOnesWithinTheCapacity() {
-    var pool = new ConnectionPool(8, 24, this::connect, any -> true);
+    var pool = new ConnectionPool(8, 24, 24, this::connect, any -> true);
     List<Integer> taken = IntStream.range(0, 7).mapToObj(w -> fill(pool, w).size()).toList();
 
     assertThat(taken).containsExactly(8, 8, 4, 2, 1, 1, 0);
@@ -60,7 +60,7 @@ final class ConnectionPoolTest {
 
   @Test
   void idleConnectionsServeEveryLane() {
-    var pool = new ConnectionPool(8, 24, this::connect, any -> true);
+    var pool = new ConnectionPool(8, 24, 24, this::connect, any -> true);
     for (int quorum = 0; quorum < 7; quorum++) {
       fill(pool, quorum).forEach(pool::release);
     }
@@ -69,8 +69,17 @@ final class ConnectionPoolTest {
   }
 
   @Test
+  void surplusIdleConnectionsAreClosed() {
+    var pool = new ConnectionPool(4, 4, 2, this::connect, any -> true);
+    List<Channel> burst = fill(pool, 1);
+    burst.forEach(pool::release);
+
+    assertThat(burst).map(Channel::isOpen).containsExactly(false, false, true, true);
+  }
+
+  @Test
   void releasedConnectionGoesToTheLaneThatHasNone() {
-    var pool = new ConnectionPool(1, 2, this::connect, any -> true);
+    var pool = new ConnectionPool(1, 2, 2, this::connect, any -> true);
     Channel first = acquire(pool, lane(1)).getNow();
     Channel second = acquire(pool, lane(2)).getNow();
     Promise<Channel> sameAsSecond = acquire(pool, lane(2));

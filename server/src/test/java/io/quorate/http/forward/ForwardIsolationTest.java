@@ -34,7 +34,7 @@ final class ForwardIsolationTest {
       "HTTP/1.1 200 OK\r\ncontent-type: a/b\r\nkeep-alive: timeout=50\r\ncontent-length: 0\r\n\r\n";
   private static final String CLOSE = "Connection: close";
 
-  /** The leader never responds to a request with this header. */
+  /** The leader makes a request with this header wait, unless its timeout is the shortest. */
   private static final String BLOCKED = "X-Test: blocked";
 
   @AutoClose private final Loopback loopback = new Loopback(1);
@@ -44,8 +44,19 @@ final class ForwardIsolationTest {
   private int port;
 
   ForwardIsolationTest() throws IOException {
-    leader = new ScriptedLeader(head -> head.contains("blocked") ? "" : DONE);
+    leader = new ScriptedLeader(ForwardIsolationTest::respond);
     follower.node.leaderSearch.setLeader(leader.url());
+  }
+
+  private static String respond(String head) {
+    if (isBlocked(head)) {
+      return "";
+    }
+    return head.contains("blocked") ? DONE.replace("200 OK", "504 Not Reached") : DONE;
+  }
+
+  private static boolean isBlocked(String head) {
+    return head.contains("blocked") && !head.contains("timeout=1ms");
   }
 
   @AfterEach
@@ -104,6 +115,19 @@ final class ForwardIsolationTest {
     assertThat(status("PATCH", "/v1/kv/lock?ttl=10s&" + other, "")).isEqualTo(200);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/kv/k?consistency=confirmed&min_version=9.9&, GET, /v1/kv/k?consistency=confirmed&min_version=1.1",
+    "/v1/convergence?, PUT, /v1/kv/k?w=all",
+    "/v1/figures?, GET, /v1/snapshot?leader=true"
+  })
+  void longWaitDelaysNoRequestThatTheLeaderServesAtOnce(String blocked, String method, String other)
+      throws IOException {
+    serve(HttpOptions.DEFAULT, 1);
+    block(Wire.request("GET", blocked + "timeout=1h", "", BLOCKED));
+    assertThat(status(method, other, "")).isEqualTo(200);
+  }
+
   @Test
   void pipelinedWriteChangesToItsOwnLane() throws IOException {
     serve(HttpOptions.DEFAULT, 1);
@@ -149,6 +173,15 @@ final class ForwardIsolationTest {
   }
 
   @Test
+  void waitingWritesAreNotLimitedByThePool() throws IOException {
+    serve(HttpOptions.DEFAULT, 1);
+    for (int waiter = 0; waiter < 3; waiter++) {
+      block(blockedPut("wait=1h", "v"));
+      assertThat(leader.heads.get(0)).contains("wait=1h");
+    }
+  }
+
+  @Test
   void hungFormerLeaderBlocksNoRequestToTheNext() throws IOException {
     follower.defaultTimeoutNanos = 1;
     serve(HttpOptions.DEFAULT, 1);
@@ -190,7 +223,7 @@ final class ForwardIsolationTest {
   private Socket block(String requests) throws IOException {
     leader.heads.clear();
     Socket client = send(requests);
-    await().until(() -> leader.heads.stream().anyMatch(head -> head.contains("blocked")));
+    await().until(() -> leader.heads.stream().anyMatch(ForwardIsolationTest::isBlocked));
     return client;
   }
 

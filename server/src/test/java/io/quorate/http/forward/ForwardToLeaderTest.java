@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that forwards requests to the leader, for clients that follow no redirects. */
@@ -277,9 +278,11 @@ final class ForwardToLeaderTest {
     }
   }
 
-  @Test
-  void requestIsRetriedAtTheNextLeader() throws IOException {
-    String moved = "HTTP/1.1 307 Moved\r\nlocation: http://b/v1/kv/k\r\ncontent-length: 0\r\n\r\n";
+  @ParameterizedTest
+  @ValueSource(ints = {1, 25 << 10})
+  void requestIsRetriedAtTheNextLeader(int pathLength) throws IOException {
+    String location = "location: http://b/" + "k".repeat(pathLength);
+    String moved = "HTTP/1.1 307 Moved\r\n" + location + "\r\ncontent-length: 0\r\n\r\n";
     try (ScriptedLeader former =
         new ScriptedLeader(
             head -> {
@@ -332,9 +335,42 @@ final class ForwardToLeaderTest {
                 head -> OK + "content-length: 300000\r\n\r\n" + "v".repeat(200_000) + CLOSE);
         Socket socket = Loopback.connect(port)) {
       setLeaderUrl(leader.url());
-      Loopback.send(socket, Wire.request("GET", "/v1/kv/k" + CONFIRMED, ""));
+      Loopback.send(socket, Wire.request("GET", "/v1/snapshot?leader=true", ""));
       assertThatThrownBy(() -> Loopback.untilClosed(socket))
           .hasMessageContaining("a body is truncated");
+    }
+  }
+
+  @Test
+  void readIsRetriedIfItsLargeResponseBreaksOff() throws IOException {
+    String truncated = OK + "content-length: 300000\r\n\r\n" + "v".repeat(200_000) + CLOSE;
+    AtomicInteger attempts = new AtomicInteger();
+    try (ScriptedLeader leader =
+        new ScriptedLeader(head -> attempts.incrementAndGet() == 1 ? truncated : DONE)) {
+      setLeaderUrl(leader.url());
+      assertThat(call(port, "GET", "/v1/kv/k" + CONFIRMED, "").text()).isEqualTo("done");
+    }
+  }
+
+  /** The head grows as much as it can: by percent-encoding, and by a space in each field. */
+  @ParameterizedTest
+  @CsvSource({"0, 0, 200", "1, 0, 414", "0, 1, 431"})
+  void followerAndLeaderHaveTheSameLimitsOfAHead(int lineExcess, int fieldsExcess, int status)
+      throws IOException {
+    assertThat(call(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(200);
+    String line = "GET /v1/kv/k" + CONFIRMED + "&x=% HTTP/1.0";
+    String head =
+        line.replace("%", "é".repeat((8 << 10) - line.length() + 1 + lineExcess))
+            + "\r\n"
+            + "a:\r\n".repeat((8 << 10) - 1)
+            + "b:"
+            + "c".repeat(fieldsExcess)
+            + "\r\n\r\n";
+    for (int node : List.of(leaderPort, port)) {
+      try (Socket socket = Loopback.connect(node)) {
+        Loopback.send(socket, head);
+        assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(status);
+      }
     }
   }
 

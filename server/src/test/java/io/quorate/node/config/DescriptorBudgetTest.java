@@ -19,6 +19,13 @@ final class DescriptorBudgetTest {
     assertThat(budget.forwardingConnections(loops)).isEqualTo(forwarding);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1024, 51", "10240, 512", "20000, 3000", "65536, 32604"})
+  void forwardedWaitsGetWhatClientsAndLanesLeave(long limit, int waits) {
+    DescriptorBudget budget = new DescriptorBudget(limit);
+    assertThat(budget.forwardedWaits(budget.clientConnections(10_000))).isEqualTo(waits);
+  }
+
   @Test
   void loweredLimitIsExplained() throws Exception {
     assertThat(new DescriptorBudget(1024).warning(new Environment(Map.of())).orElseThrow())
