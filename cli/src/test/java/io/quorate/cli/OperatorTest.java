@@ -200,11 +200,15 @@ final class OperatorTest {
       awaitProblem(0, 0, kind);
     }
     assertThat(get(0, "/metrics")).containsPattern("quorate_follower_connected\\{.*} 0");
-    Run backup = run("", "backup", files.resolve("old").toString());
+    Path old = files.resolve("old");
+    Run refused = run("", "backup", old.toString(), "--timeout", "300ms");
+    assertThat(refused.status()).isOne();
+    assertThat(refused.err()).contains("--allow-outdated");
+    assertThat(old).doesNotExist();
+    Run backup = run("", "backup", old.toString(), "--allow-outdated");
     assertThat(backup.err()).contains("newer writes");
     assertThat(backup.out()).contains("possibly outdated");
-    // The script of scheduled backups looks for this text.
-    assertThat(run("", "backup", "--json", files.resolve("scheduled").toString()).out())
+    assertThat(run("", "backup", "--json", "--allow-outdated", old + ".2").out())
         .contains("\"may_be_behind\":true");
     assertThat(run("", "members").err()).contains("out of date");
     assertThat(run("", "status").status()).isOne();

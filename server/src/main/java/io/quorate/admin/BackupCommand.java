@@ -1,12 +1,15 @@
 package io.quorate.admin;
 
 import io.quorate.backup.cluster.Cluster;
+import io.quorate.backup.cluster.ClusterException;
 import io.quorate.backup.follow.Reporter;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
+import io.quorate.core.data.Revision;
+import io.quorate.core.state.StateHead;
 import io.quorate.log.offline.OfflineBackup;
 import io.quorate.log.offline.Verify;
 import io.quorate.log.snapshot.SnapshotFile;
@@ -31,19 +34,25 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
-      "Downloads a snapshot of a running cluster, and verifies it.",
+      "Downloads a snapshot of a running cluster, and verifies it. Fails if the snapshot may lack confirmed writes.",
       "With --data-dir, or with DATA_DIR and no URL, reads the directory of a stopped node instead. The snapshot then lacks any writes that this node had not received.",
       "With --follow, FILE is a folder, which gets snapshots and every confirmed write until the command is stopped."
     })
 final class BackupCommand extends ClientCommand {
 
   private static final String DEFAULT_KEEP = "7d";
+  private static final String OUTDATED_ADVICE = "; to save what a node has, give --allow-outdated";
 
   @Parameters(paramLabel = "FILE", description = "the file to create, or - for standard output")
   private Path file = Path.of("");
 
   @Option(names = "--data-dir", paramLabel = "DIR", description = "the directory of a stopped node")
   private @Nullable Path directory;
+
+  @Option(
+      names = "--allow-outdated",
+      description = "accept a snapshot that may lack confirmed writes, as when there is no leader")
+  private boolean allowOutdated;
 
   @Option(names = "--follow", description = "keep a continuous backup in the folder FILE")
   private boolean follow;
@@ -83,6 +92,10 @@ final class BackupCommand extends ClientCommand {
         throw CommandException.badUsage(
             "--follow copies a running cluster to a folder; it takes neither --data-dir nor -");
       }
+      if (allowOutdated) {
+        throw CommandException.badUsage(
+            "--allow-outdated is for a backup file; leave out --follow");
+      }
       return super.run(terminal);
     }
     if (keep != null) {
@@ -106,10 +119,10 @@ final class BackupCommand extends ClientCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
-    if (!follow) {
-      return download(client, terminal);
-    }
     try (Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout())) {
+      if (!follow) {
+        return download(client, nodes, terminal);
+      }
       ContinuousBackup.run(
           file,
           nodes,
@@ -120,25 +133,29 @@ final class BackupCommand extends ClientCommand {
     return ExitStatus.OK;
   }
 
-  private int download(QuorateClient client, Terminal terminal)
-      throws CommandException, IOException {
+  private int download(QuorateClient client, Cluster nodes, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
     Path partial = createTemporary(ExitStatus.BAD_USAGE, terminal);
     long bytes;
     boolean current;
     try {
+      Revision confirmed = findConfirmed(nodes);
+      boolean hasLeader;
       try (OutputStream out = Files.newOutputStream(partial)) {
-        current = client.snapshot(out);
-        if (!current) {
-          terminal
-              .err()
-              .println(
-                  "the node knows of no leader with a read lease, so other nodes may have newer writes");
-        }
+        hasLeader = client.snapshot(out);
       }
       Verify.Finding finding = Verify.of(partial);
       if (!finding.valid()) {
         throw CommandException.failed(
             "no backup was made, because the download is damaged: " + finding.text());
+      }
+      current = hasLeader && confirmed != null && hasAllThrough(confirmed, partial);
+      if (!current) {
+        String doubt = "other nodes may have newer writes than the one that has sent the snapshot";
+        if (!allowOutdated) {
+          throw CommandException.failed("no backup was made, because " + doubt + OUTDATED_ADVICE);
+        }
+        terminal.err().println("warning: " + doubt);
       }
       bytes = Files.size(partial);
       if (isPiped()) {
@@ -147,6 +164,8 @@ final class BackupCommand extends ClientCommand {
         return ExitStatus.OK;
       }
       publish(partial);
+    } catch (CorruptionException damaged) {
+      throw CommandException.failed("no backup was made: " + damaged.getMessage());
     } catch (IOException failed) {
       throw CommandException.failed("no backup was made: " + FileFailure.describe(failed));
     } finally {
@@ -161,6 +180,35 @@ final class BackupCommand extends ClientCommand {
         bytes,
         !current,
         terminal);
+  }
+
+  /**
+   * The revision through which a current snapshot has all writes; null if no leader tells. A node's
+   * own word is not enough: a follower may lag, and notices only later that it is cut off.
+   */
+  private @Nullable Revision findConfirmed(Cluster nodes)
+      throws CommandException, InterruptedException {
+    try {
+      return (allowOutdated ? nodes.findLeader() : nodes.awaitLeader()).confirmed();
+    } catch (ClusterException failed) {
+      // The download reports refused credentials.
+      if (allowOutdated || failed.isRefusal()) {
+        return null;
+      }
+      throw failed.toCommandException(
+          "no backup was made, because without a leader it may lack confirmed writes: "
+              + failed.line()
+              + OUTDATED_ADVICE);
+    }
+  }
+
+  private static boolean hasAllThrough(Revision confirmed, Path snapshot)
+      throws IOException, CorruptionException {
+    try (FileChannel in = FileChannel.open(snapshot)) {
+      StateHead head = SnapshotFile.readHead(snapshot.toString(), in).state();
+      var applied = new Revision(head.epochState().leadership().epoch(), head.appliedVersion());
+      return applied.compareTo(confirmed) >= 0;
+    }
   }
 
   private int saveDirectory(@Nullable Path from, Terminal terminal)
