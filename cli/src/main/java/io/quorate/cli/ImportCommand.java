@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.backup.cluster.Cluster;
 import io.quorate.cli.importer.DumpFormat;
 import io.quorate.cli.importer.DumpParser;
 import io.quorate.cli.importer.Importer;
@@ -43,6 +44,11 @@ final class ImportCommand extends WriteCommand {
   private boolean ifAbsent;
 
   @Option(
+      names = "--overwrite-newer",
+      description = "let a rollback file also replace what clients have written or deleted since")
+  private boolean overwriteNewer;
+
+  @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description = "quorate, etcd, consul or object (default: detected)")
@@ -52,7 +58,7 @@ final class ImportCommand extends WriteCommand {
       names = "--etcd-leases",
       paramLabel = "TIME",
       description =
-          "a time to live for keys that had a lease in etcd, such as 5m; or skip (default: they never expire)")
+          "a time to live for keys that had a lease in etcd, such as 5m; or skip (default: refuse the file)")
   private @Nullable String etcdLeases;
 
   @Option(
@@ -61,12 +67,15 @@ final class ImportCommand extends WriteCommand {
   private boolean skipInvalidKeys;
 
   @Override
-  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    Importer.Overwrite overwrite = overwrite();
     Tally tally = new Tally(terminal.err(), System::nanoTime);
     Path temporary = terminal.temporaryDirectory();
-    try (Spool spool = new Spool(temporary)) {
+    try (Spool spool = new Spool(temporary);
+        Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout())) {
       read(terminal, spool, tally);
-      new Importer(client, quorum.get(), ifAbsent, dryRun, tally).run(spool);
+      new Importer(client, nodes, quorum.get(), overwrite, dryRun, tally).run(spool);
     } catch (UncheckedIOException failed) {
       throw CommandException.failed(
           "cannot keep a temporary copy of the input in "
@@ -88,7 +97,18 @@ final class ImportCommand extends WriteCommand {
           tally.writeFields(out);
           out.writeBooleanField("dry_run", dryRun);
         });
-    return ExitStatus.OK;
+    return tally.hasUndecided() ? ExitStatus.CONDITION_FAILED : ExitStatus.OK;
+  }
+
+  private Importer.Overwrite overwrite() throws CommandException {
+    if (ifAbsent && overwriteNewer) {
+      throw CommandException.badUsage(
+          "--if-absent and --overwrite-newer exclude each other; give one of them");
+    }
+    if (ifAbsent) {
+      return Importer.Overwrite.NONE;
+    }
+    return overwriteNewer ? Importer.Overwrite.ALL : Importer.Overwrite.OLDER;
   }
 
   private void read(Terminal terminal, Spool spool, Tally tally) throws CommandException {

@@ -13,37 +13,44 @@ import io.quorate.command.ExitStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes entries with distinct keys in batches that the cluster accepts. */
 final class BatchWriter {
   private static final int MAX_ITEMS = 1_000;
   private static final int ITEM_OVERHEAD_BYTES = 90;
 
+  /**
+   * An entry to write.
+   *
+   * @param expected the revision that the key must have: {@link Revision#NONE} if it must be
+   *     absent, and null for any
+   */
+  private record Item(DumpEntry entry, @Nullable Revision expected) {}
+
   private final QuorateClient client;
   private final Quorum quorum;
-  private final boolean ifAbsent;
   private final ReplacedValues replaced;
   private final Tally tally;
-  private final List<DumpEntry> pending = new ArrayList<>();
+  private final List<Item> pending = new ArrayList<>();
   private int pendingBytes;
 
   /** Shrinks when a node or a proxy refuses a batch as too large. */
   private int maxBytes = 256 << 10;
 
-  BatchWriter(
-      QuorateClient client, Quorum quorum, boolean ifAbsent, ReplacedValues replaced, Tally tally) {
+  BatchWriter(QuorateClient client, Quorum quorum, ReplacedValues replaced, Tally tally) {
     this.client = client;
     this.quorum = quorum;
-    this.ifAbsent = ifAbsent;
     this.replaced = replaced;
     this.tally = tally;
   }
 
-  void add(DumpEntry entry) throws CommandException {
+  /** Writes the entry if its key has the {@linkplain Item expected} revision. */
+  void add(DumpEntry entry, @Nullable Revision expected) throws CommandException {
     if (pendingBytes + itemBytes(entry) > maxBytes) {
       flush();
     }
-    pending.add(entry);
+    pending.add(new Item(entry, expected));
     pendingBytes += itemBytes(entry);
     if (pending.size() == MAX_ITEMS || pendingBytes >= maxBytes) {
       flush();
@@ -64,18 +71,18 @@ final class BatchWriter {
     pendingBytes = 0;
   }
 
-  private void write(List<DumpEntry> entries) throws CommandException {
+  private void write(List<Item> items) throws CommandException {
     long now = System.currentTimeMillis();
-    List<DumpEntry> live = new ArrayList<>();
-    for (DumpEntry entry : entries) {
-      if (entry.millisLeft(now) > 0) {
-        live.add(entry);
+    List<Item> live = new ArrayList<>();
+    for (Item item : items) {
+      if (item.entry().millisLeft(now) > 0) {
+        live.add(item);
       } else {
         tally.add(Tally.Count.EXPIRED, 1);
-        replaced.onEnded(entry);
+        replaced.onEnded(item.entry());
       }
     }
-    List<Operation> operations = live.stream().map(entry -> toOperation(entry, now)).toList();
+    List<Operation> operations = live.stream().map(item -> toOperation(item, now)).toList();
     try {
       if (operations.size() == 1) {
         // The largest values fit only without JSON and Base64.
@@ -83,22 +90,25 @@ final class BatchWriter {
       } else if (!operations.isEmpty()) {
         client.batch(operations, quorum);
       }
-      live.forEach(tally::onWritten);
+      live.forEach(item -> tally.onWritten(item.entry()));
     } catch (ConditionFailedException failed) {
-      DumpEntry skipped = live.remove(failed.index());
+      DumpEntry skipped = live.remove(failed.index()).entry();
       if (failed.isLeaseMissing()) {
         tally.add(Tally.Count.ORPHANED, 1);
         replaced.onEnded(skipped);
+      } else if (skipped.lostRevision() != null) {
+        replaced.onSuperseded(skipped);
       } else {
         tally.add(Tally.Count.EXISTING, 1);
       }
       writeHalves(live);
     } catch (RejectedException rejected) {
       if (live.size() == 1) {
-        throw refusal(live.get(0), rejected);
+        throw refusal(live.get(0).entry(), rejected);
       }
       if (rejected.status() == 413) {
-        maxBytes = Math.min(maxBytes, live.stream().mapToInt(BatchWriter::itemBytes).sum() / 2);
+        maxBytes =
+            Math.min(maxBytes, live.stream().mapToInt(item -> itemBytes(item.entry())).sum() / 2);
       }
       writeHalves(live);
     }
@@ -107,12 +117,21 @@ final class BatchWriter {
   /**
    * Halving isolates a refused entry, and avoids resending all others for each failed condition.
    */
-  private void writeHalves(List<DumpEntry> entries) throws CommandException {
-    write(entries.subList(0, entries.size() / 2));
-    write(entries.subList(entries.size() / 2, entries.size()));
+  private void writeHalves(List<Item> items) throws CommandException {
+    write(items.subList(0, items.size() / 2));
+    write(items.subList(items.size() / 2, items.size()));
   }
 
-  private Operation toOperation(DumpEntry entry, long nowMillis) {
+  private static Operation toOperation(Item item, long nowMillis) {
+    Operation write = toOperation(item.entry(), nowMillis);
+    Revision expected = item.expected();
+    if (expected == null) {
+      return write;
+    }
+    return expected.equals(Revision.NONE) ? write.ifAbsent() : write.ifMatch(expected);
+  }
+
+  private static Operation toOperation(DumpEntry entry, long nowMillis) {
     if (entry.deleted()) {
       return Operation.delete(entry.keyText());
     }
@@ -125,7 +144,7 @@ final class BatchWriter {
     if (entry.hasGrace()) {
       put = put.grace(Duration.ofMillis(entry.graceMillis()));
     }
-    return ifAbsent ? put.ifAbsent() : put;
+    return put;
   }
 
   /**

@@ -1,11 +1,19 @@
 package io.quorate.cli.importer;
 
+import io.quorate.client.KeyValue;
 import io.quorate.client.Revision;
+import io.quorate.core.data.Attributes;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key to import.
+ * A key of an import or an export.
  *
  * @param key valid UTF-8
  * @param expiresAtMillis by this machine's clock, or {@link #NEVER}
@@ -13,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param lease the key of its lease; empty for none
  * @param deleted whether the key is to be deleted; the value is then empty
  * @param lostRevision the revision of a write in a rollback file; null for any other input
- * @param line where the entry is in the input
+ * @param line where the entry is in the input; 0 in an export
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DumpEntry(
+public record DumpEntry(
     byte[] key,
     byte[] value,
     long expiresAtMillis,
@@ -26,6 +34,54 @@ record DumpEntry(
     @Nullable Revision lostRevision,
     int line) {
   static final long NEVER = Long.MAX_VALUE;
+
+  public static DumpEntry of(KeyValue listed) {
+    return new DumpEntry(
+        listed.key().getBytes(StandardCharsets.UTF_8),
+        listed.value(),
+        listed.expiresAt().map(Instant::toEpochMilli).orElse(NEVER),
+        listed.grace().map(Duration::toMillis).orElse(0L),
+        listed.lease().orElse(""),
+        /* deleted= */ false,
+        /* lostRevision= */ null,
+        /* line= */ 0);
+  }
+
+  public static DumpEntry of(Mutation write) {
+    Attributes lifetime = write.attributes();
+    return new DumpEntry(
+        write.key().bytes(),
+        Objects.requireNonNullElse(write.value(), new byte[0]),
+        lifetime.expiresAtMillis() == 0 ? NEVER : lifetime.expiresAtMillis(),
+        lifetime.graceMillis(),
+        Objects.toString(lifetime.lease(), ""),
+        write.isDelete(),
+        /* lostRevision= */ null,
+        /* line= */ 0);
+  }
+
+  /** The entry as a write without a revision. */
+  public Mutation toMutation() {
+    Attributes lifetime = Attributes.NONE;
+    if (isLeased()) {
+      lifetime = Attributes.leased(0, Key.of(lease));
+    } else if (expiresAtMillis != NEVER) {
+      lifetime = Attributes.expiring(0, expiresAtMillis, graceMillis);
+    }
+    return new Mutation(new Key(key), deleted ? null : value, 0, 0, lifetime);
+  }
+
+  /** Whether the cluster has this value with this kind of lifetime, or lacks a deleted key. */
+  boolean matches(@Nullable KeyValue stored) {
+    if (stored == null || deleted) {
+      return stored == null && deleted;
+    }
+    DumpEntry other = of(stored);
+    return Arrays.equals(value, other.value)
+        && (expiresAtMillis == NEVER) == (other.expiresAtMillis == NEVER)
+        && graceMillis == other.graceMillis
+        && lease.equals(other.lease);
+  }
 
   String keyText() {
     return new String(key, StandardCharsets.UTF_8);

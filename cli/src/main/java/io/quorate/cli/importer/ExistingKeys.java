@@ -3,9 +3,10 @@ package io.quorate.cli.importer;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Page;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,28 +23,30 @@ final class ExistingKeys {
   private final boolean onlyWithValue;
 
   /** Invariant: has all existing keys above the last one looked up, through {@link #pageEnd}. */
-  private Set<String> page = Set.of();
+  private Map<String, Revision> page = Map.of();
 
   /** Null if the page is the last. */
   private byte @Nullable [] pageEnd = {};
 
-  /** Prepares to look up keys from {@code first} through {@code last}. */
-  ExistingKeys(QuorateClient client, String first, String last, boolean onlyWithValue) {
+  ExistingKeys(QuorateClient client, String prefix, boolean onlyWithValue) {
     this.client = client;
+    this.prefix = prefix;
     this.onlyWithValue = onlyWithValue;
-    int[] codePoints = first.codePoints().toArray();
-    int common = Arrays.mismatch(codePoints, last.codePoints().toArray());
-    this.prefix = common < 0 ? first : new String(codePoints, 0, common);
   }
 
   boolean contains(DumpEntry entry) {
+    return revisionOf(entry) != null;
+  }
+
+  /** The revision of the key's value in the cluster; null if the key is absent. */
+  @Nullable Revision revisionOf(DumpEntry entry) {
     String key = entry.keyText();
     if (pageEnd == null || Arrays.compareUnsigned(entry.key(), pageEnd) <= 0) {
-      return page.contains(key);
+      return page.get(key);
     }
     // A listing can only begin after a key, so the key itself takes a read.
     listAfter(key);
-    return client.get(key).filter(this::counts).isPresent();
+    return client.get(key).filter(this::counts).map(KeyValue::revision).orElse(null);
   }
 
   private boolean counts(KeyValue stored) {
@@ -55,8 +58,7 @@ final class ExistingKeys {
     page =
         listed.entries().stream()
             .filter(this::counts)
-            .map(KeyValue::key)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toMap(KeyValue::key, KeyValue::revision));
     pageEnd = listed.next().map(next -> next.getBytes(StandardCharsets.UTF_8)).orElse(null);
   }
 }

@@ -1,11 +1,14 @@
 package io.quorate.cli.importer;
 
+import io.quorate.backup.cluster.Cluster;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Quorum;
+import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -14,8 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a spool against the cluster, and then writes it. */
 public final class Importer {
+  /** Which of the cluster's values an entry may replace. */
+  public enum Overwrite {
+    NONE,
+    /** All but those that were written after the entry of a rollback file. */
+    OLDER,
+    ALL
+  }
+
   /** Counts entries, and finds those that the cluster is most likely to refuse. */
-  private static final class Survey implements Spool.Visitor {
+  private static final class Survey implements Spool.Visitor<RuntimeException> {
     @Nullable DumpEntry first;
     @Nullable DumpEntry last;
     @Nullable DumpEntry largest;
@@ -23,16 +34,27 @@ public final class Importer {
     @Nullable DumpEntry withGrace;
     long keys;
     boolean hasEmptyValue;
+    boolean hasLostWrite;
 
     @Override
     public void visit(DumpEntry entry) {
       keys++;
       hasEmptyValue |= entry.hasEmptyValue();
+      hasLostWrite |= entry.lostRevision() != null;
       first = first == null ? entry : first;
       last = entry;
       largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
       leased = entry.isLeased() ? entry : leased;
       withGrace = entry.hasGrace() ? entry : withGrace;
+    }
+
+    /** Common to all keys, and so within the prefix of a token that may write them. */
+    String prefix() {
+      String firstKey = Objects.requireNonNull(first).keyText();
+      int[] codePoints = firstKey.codePoints().toArray();
+      int[] lastCodePoints = Objects.requireNonNull(last).keyText().codePoints().toArray();
+      int common = Arrays.mismatch(codePoints, lastCodePoints);
+      return common < 0 ? firstKey : new String(codePoints, 0, common);
     }
 
     List<DumpEntry> samples() {
@@ -44,24 +66,32 @@ public final class Importer {
   }
 
   private final QuorateClient client;
-  private final boolean ifAbsent;
+  private final Cluster cluster;
+  private final Overwrite overwrite;
   private final boolean dryRun;
   private final Tally tally;
   private final ReplacedValues replaced;
   private final BatchWriter writer;
+  private final NewerWrites newer = new NewerWrites();
   private long processed;
 
   public Importer(
-      QuorateClient client, Quorum quorum, boolean ifAbsent, boolean dryRun, Tally tally) {
+      QuorateClient client,
+      Cluster cluster,
+      Quorum quorum,
+      Overwrite overwrite,
+      boolean dryRun,
+      Tally tally) {
     this.client = client;
-    this.ifAbsent = ifAbsent;
+    this.cluster = cluster;
+    this.overwrite = overwrite;
     this.dryRun = dryRun;
     this.tally = tally;
-    this.replaced = new ReplacedValues(client, quorum, ifAbsent, dryRun, tally);
-    this.writer = new BatchWriter(client, quorum, ifAbsent, replaced, tally);
+    this.replaced = new ReplacedValues(client, quorum, overwrite == Overwrite.NONE, dryRun, tally);
+    this.writer = new BatchWriter(client, quorum, replaced, tally);
   }
 
-  public void run(Spool spool) throws CommandException {
+  public void run(Spool spool) throws CommandException, InterruptedException {
     Survey survey = new Survey();
     spool.forEach(survey);
     tally.add(Tally.Count.REPEATED, spool.added() - survey.keys);
@@ -71,7 +101,10 @@ public final class Importer {
     for (DumpEntry sample : survey.samples()) {
       writer.probe(sample);
     }
-    if (survey.hasEmptyValue && !ifAbsent) {
+    if (survey.hasLostWrite && overwrite != Overwrite.ALL) {
+      newer.read(spool, survey.prefix(), client, cluster);
+    }
+    if (survey.hasEmptyValue && overwrite != Overwrite.NONE) {
       warnOfErasedValues(spool, survey);
     }
     try {
@@ -103,20 +136,17 @@ public final class Importer {
     return failure instanceof QuorateException call ? call.code().orElse(null) : null;
   }
 
-  private ExistingKeys existingKeys(Survey survey, boolean onlyWithValue) {
-    String first = Objects.requireNonNull(survey.first).keyText();
-    String last = Objects.requireNonNull(survey.last).keyText();
-    return new ExistingKeys(client, first, last, onlyWithValue);
-  }
-
   /** An export that has left out the values can look like one of empty values. */
-  private void warnOfErasedValues(Spool spool, Survey survey) throws CommandException {
-    ExistingKeys withValue = existingKeys(survey, /* onlyWithValue= */ true);
+  private void warnOfErasedValues(Spool spool, Survey survey) {
+    ExistingKeys withValue = new ExistingKeys(client, survey.prefix(), /* onlyWithValue= */ true);
     long now = System.currentTimeMillis();
     Survey erasing = new Survey();
     spool.forEach(
         entry -> {
-          if (entry.hasEmptyValue() && entry.millisLeft(now) > 0 && withValue.contains(entry)) {
+          if (entry.hasEmptyValue()
+              && entry.lostRevision() == null
+              && entry.millisLeft(now) > 0
+              && withValue.contains(entry)) {
             erasing.visit(entry);
           }
         });
@@ -127,7 +157,7 @@ public final class Importer {
 
   private void write(Spool spool, Survey survey, Predicate<DumpEntry> selected)
       throws CommandException {
-    ExistingKeys existing = existingKeys(survey, /* onlyWithValue= */ false);
+    ExistingKeys existing = new ExistingKeys(client, survey.prefix(), /* onlyWithValue= */ false);
     spool.forEach(
         entry -> {
           if (!selected.test(entry)) {
@@ -136,19 +166,53 @@ public final class Importer {
           if (entry.millisLeft(System.currentTimeMillis()) <= 0) {
             tally.add(Tally.Count.EXPIRED, 1);
             if (entry.lostRevision() != null && existing.contains(entry)) {
-              replaced.onEnded(entry);
+              if (newer.contains(entry)) {
+                tally.onNewerWriteKept(entry);
+              } else {
+                replaced.onEnded(entry);
+              }
             }
-          } else if (ifAbsent && entry.deleted()) {
+          } else if (overwrite == Overwrite.NONE && entry.deleted()) {
             tally.add(Tally.Count.SKIPPED_DELETES, 1);
-          } else if (ifAbsent && existing.contains(entry)) {
+          } else if (overwrite != Overwrite.ALL && entry.lostRevision() != null) {
+            writeUnlessSuperseded(entry, entry.lostRevision(), existing.revisionOf(entry));
+          } else if (overwrite == Overwrite.NONE && existing.contains(entry)) {
             tally.add(Tally.Count.EXISTING, 1);
-          } else if (dryRun) {
-            tally.onWritten(entry);
           } else {
-            writer.add(entry);
+            write(entry, overwrite == Overwrite.NONE ? Revision.NONE : null);
           }
           tally.onProcessed(++processed, survey.keys);
         });
     writer.flush();
+  }
+
+  /**
+   * The write's condition also keeps what a client writes during the import.
+   *
+   * @param present the key's revision in the cluster; null if it is absent
+   */
+  private void writeUnlessSuperseded(DumpEntry entry, Revision lost, @Nullable Revision present)
+      throws CommandException {
+    if (present != null && overwrite == Overwrite.NONE) {
+      tally.add(Tally.Count.EXISTING, 1);
+    } else if (newer.contains(entry) || (present != null && present.isAfter(lost))) {
+      replaced.onSuperseded(entry);
+    } else if (present != null) {
+      write(entry, present);
+    } else if (entry.deleted()) {
+      tally.add(Tally.Count.EXISTING, 1);
+    } else if (newer.isComplete() || overwrite == Overwrite.NONE) {
+      write(entry, Revision.NONE);
+    } else {
+      tally.onUndecided(entry);
+    }
+  }
+
+  private void write(DumpEntry entry, @Nullable Revision expected) throws CommandException {
+    if (dryRun) {
+      tally.onWritten(entry);
+    } else {
+      writer.add(entry, expected);
+    }
   }
 }

@@ -8,11 +8,7 @@ import io.quorate.client.Quorum;
 import io.quorate.client.Revision;
 import java.util.Optional;
 
-/**
- * Handles the lost writes of a rollback file whose values have ended since, by their time to live
- * or with their lease. Such a write had replaced the cluster's older value, which would otherwise
- * stay for ever. A value that was written after it, such as a new holder's lock, stays.
- */
+/** Handles the lost writes of a rollback file that cannot be written as they are. */
 final class ReplacedValues {
   private final QuorateClient client;
   private final Quorum quorum;
@@ -29,7 +25,24 @@ final class ReplacedValues {
     this.tally = tally;
   }
 
-  /** Deletes the value that this entry had replaced. Does nothing for an entry of an export. */
+  /** Reports a lost write that yields to a newer one, such as that of an earlier import. */
+  void onSuperseded(DumpEntry entry) {
+    KeyValue stored = client.get(entry.keyText()).orElse(null);
+    if (entry.matches(stored)) {
+      tally.add(Tally.Count.EXISTING, 1);
+    } else if (stored == null && entry.isLeased() && client.get(entry.lease()).isEmpty()) {
+      tally.add(Tally.Count.ORPHANED, 1);
+    } else {
+      tally.onNewerWriteKept(entry);
+    }
+  }
+
+  /**
+   * Handles a value that has ended since, by its time to live or with its lease. Its write had
+   * replaced the cluster's older value, which would otherwise stay for ever, and so is deleted. A
+   * value that was written after it, such as a new holder's lock, stays. Does nothing for an entry
+   * of an export.
+   */
   void onEnded(DumpEntry entry) {
     Revision lost = entry.lostRevision();
     if (lost == null) {
@@ -40,7 +53,7 @@ final class ReplacedValues {
       return;
     }
     if (present.get().revision().isAfter(lost)) {
-      tally.onNewerValueKept(entry);
+      tally.onNewerWriteKept(entry);
     } else if (ifAbsent) {
       tally.add(Tally.Count.SKIPPED_DELETES, 1);
     } else if (dryRun) {

@@ -1,7 +1,6 @@
 package io.quorate.cli.importer;
 
 import io.quorate.client.Revision;
-import io.quorate.command.CommandException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -26,8 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the checked entries, and returns the last one of each key in byte order. The input is thus
- * read only once: it may be a pipe, and cannot change between the check and the writes.
+ * Holds entries, and returns the last one of each key in byte order. An import thus reads its input
+ * only once: it may be a pipe, and cannot change between the check and the writes.
  *
  * <p>This is an external merge sort. Each megabyte of entries becomes a sorted run in one temporary
  * file, whose failures are thrown as {@link UncheckedIOException}. A run is a sequence of:
@@ -42,8 +41,9 @@ public final class Spool implements AutoCloseable {
   private static final int ENTRY_OVERHEAD_BYTES = 128;
   private static final int READ_BUFFER_BYTES = 2 << 10;
 
-  interface Visitor {
-    void visit(DumpEntry entry) throws CommandException;
+  /** Receives the entries, and may fail with an {@code E}. */
+  public interface Visitor<E extends Exception> {
+    void visit(DumpEntry entry) throws E;
   }
 
   private record Run(long offset, int entries) {}
@@ -61,7 +61,7 @@ public final class Spool implements AutoCloseable {
     this.directory = directory;
   }
 
-  void add(DumpEntry entry) {
+  public void add(DumpEntry entry) {
     if (bufferedBytes >= RUN_BYTES) {
       spill();
     }
@@ -121,7 +121,7 @@ public final class Spool implements AutoCloseable {
     }
   }
 
-  void forEach(Visitor visitor) throws CommandException {
+  public <E extends Exception> void forEach(Visitor<E> visitor) throws E {
     if (file == null) {
       for (DumpEntry entry : buffered.values()) {
         visitor.visit(entry);
@@ -129,14 +129,10 @@ public final class Spool implements AutoCloseable {
       return;
     }
     spill();
-    try {
-      merge(file, visitor);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    merge(file, visitor);
   }
 
-  private void merge(FileChannel source, Visitor visitor) throws IOException, CommandException {
+  private <E extends Exception> void merge(FileChannel source, Visitor<E> visitor) throws E {
     // Of equal keys, that of the latest run comes first.
     Queue<RunReader> readers =
         new PriorityQueue<>(
@@ -183,25 +179,33 @@ public final class Spool implements AutoCloseable {
               new BufferedInputStream(new PositionedStream(file, run.offset()), READ_BUFFER_BYTES));
     }
 
-    boolean nextKey() throws IOException {
+    boolean nextKey() {
       if (keysRead == run.entries()) {
         return false;
       }
       keysRead++;
-      key = readBytes(in.readUnsignedShort());
+      try {
+        key = readBytes(in.readUnsignedShort());
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
       return true;
     }
 
-    DumpEntry readEntry() throws IOException {
-      return new DumpEntry(
-          key,
-          readBytes(in.readInt()),
-          in.readLong(),
-          in.readLong(),
-          in.readUTF(),
-          in.readBoolean(),
-          in.readBoolean() ? new Revision(in.readLong(), in.readLong()) : null,
-          in.readInt());
+    DumpEntry readEntry() {
+      try {
+        return new DumpEntry(
+            key,
+            readBytes(in.readInt()),
+            in.readLong(),
+            in.readLong(),
+            in.readUTF(),
+            in.readBoolean(),
+            in.readBoolean() ? new Revision(in.readLong(), in.readLong()) : null,
+            in.readInt());
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
     }
 
     private byte[] readBytes(int length) throws IOException {

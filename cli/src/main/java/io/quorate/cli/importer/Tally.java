@@ -1,6 +1,7 @@
 package io.quorate.cli.importer;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.cli.Formats;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.EnumMap;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Counts what happens to the entries, and reports the progress and the result. */
 public final class Tally {
@@ -27,7 +27,8 @@ public final class Tally {
     DROPPED_FLAGS(""),
     DELETED(""),
     SKIPPED_DELETES("to delete, because of --if-absent"),
-    KEPT_NEWER("");
+    KEPT_NEWER("with a newer write in the cluster"),
+    UNDECIDED("that may have been deleted since");
 
     /** Empty unless such entries are skipped. */
     private final String skipReason;
@@ -42,7 +43,6 @@ public final class Tally {
   private final LongSupplier nanoClock;
   private long reportedNanos;
   private long checked;
-  private @Nullable DumpEntry firstKept;
 
   public Tally(PrintStream err, LongSupplier nanoClock) {
     this.err = err;
@@ -58,12 +58,21 @@ public final class Tally {
     add(entry.deleted() ? Count.DELETED : Count.IMPORTED, 1);
   }
 
-  /** The cluster has a value that was written after this entry's, which has ended. */
-  void onNewerValueKept(DumpEntry entry) {
+  /** The cluster has a write of this key that is newer than the entry. */
+  void onNewerWriteKept(DumpEntry entry) {
     add(Count.KEPT_NEWER, 1);
-    if (firstKept == null) {
-      firstKept = entry;
-    }
+    err.println("newer in the cluster: " + quotedKey(entry));
+  }
+
+  /** The key is absent, and nothing shows whether it was deleted after the entry's write. */
+  void onUndecided(DumpEntry entry) {
+    add(Count.UNDECIDED, 1);
+    err.println("absent, and perhaps deleted since: " + quotedKey(entry));
+  }
+
+  /** Whether the user has yet to decide about some entries. */
+  public boolean hasUndecided() {
+    return get(Count.UNDECIDED) > 0;
   }
 
   long get(Count count) {
@@ -102,7 +111,7 @@ public final class Tally {
   }
 
   private static String quotedKey(DumpEntry entry) {
-    return "'" + entry.keyText().replaceAll("\\p{Cntrl}", "?") + "'";
+    return "'" + Formats.visible(entry.keyText()) + "'";
   }
 
   /** Names what the user may expect in the cluster, and will not find. */
@@ -110,18 +119,17 @@ public final class Tally {
     if (checked == 0) {
       err.println("warning: the input has no keys; check that its export has succeeded");
     }
-    if (firstKept != null) {
+    if (get(Count.KEPT_NEWER) > 0) {
       err.println(
-          "warning: the cluster keeps its newer value of "
+          "warning: the cluster keeps its newer write of "
               + keys(get(Count.KEPT_NEWER))
-              + " whose lost write has expired or lacks its lease, starting with "
-              + quotedKey(firstKept));
+              + "; --overwrite-newer replaces such writes, except with a value that has expired or lacks its lease");
     }
-    if (get(Count.DROPPED_LEASES) > 0) {
+    if (hasUndecided()) {
       err.println(
-          "warning: "
-              + keys(get(Count.DROPPED_LEASES))
-              + " had a lease in etcd, and will not expire here; an import with --etcd-leases 5m gives that time to live to those that it writes");
+          "warning: the nodes' history is too short to show whether a client has deleted "
+              + keys(get(Count.UNDECIDED))
+              + "; remove the lines that you do not want, and import the file again with --if-absent");
     }
     if (get(Count.DROPPED_FLAGS) > 0) {
       err.println(

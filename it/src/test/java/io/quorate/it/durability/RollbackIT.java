@@ -65,10 +65,10 @@ final class RollbackIT {
 
     assertThat(run(leader, "import", file.toString(), "--if-absent", "--dry-run").printedWith(0))
         .contains("would import 2 keys", "1 to delete");
-    for (int repeated = 0; repeated < 2; repeated++) {
-      assertThat(run(leader, "import", file.toString()).printedWith(0))
-          .contains("imported 3 keys; deleted 1 key");
-    }
+    assertThat(run(leader, "import", file.toString()).printedWith(0))
+        .contains("imported 3 keys; deleted 1 key");
+    assertThat(run(leader, "import", file.toString()).printedWith(0))
+        .contains("imported 0 keys; skipped 4 already in the cluster");
     assertThat(leader.client().value("balance", "")).contains(TEXT);
     assertThat(leader.client().value("cart", "")).isEmpty();
 
