@@ -12,8 +12,9 @@ import io.quorate.backup.past.Moment;
 import io.quorate.backup.past.MomentParser;
 import io.quorate.backup.past.PastState;
 import io.quorate.backup.past.Timeline;
+import io.quorate.cli.exporter.Exporter;
+import io.quorate.cli.importer.DumpMarkers;
 import io.quorate.cli.undo.MutationFields;
-import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
@@ -23,6 +24,7 @@ import io.quorate.command.Terminal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,8 +36,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description =
-        "Prints keys with their values and expiry times as JSON Lines, for import. While writes go on,"
-            + " the lines may reflect different moments. With --from, they are those of one moment in a backup.")
+        "Prints keys with their values and expiry times as JSON Lines, for import. The lines show one"
+            + " moment of the cluster, or with --from, of a backup.")
 final class ExportCommand extends ClientCommand {
   private static final String INCOMPLETE = "{\"incomplete\":true}";
   private static final JsonFactory JSON =
@@ -65,17 +67,17 @@ final class ExportCommand extends ClientCommand {
       description = "with --from: " + MomentParser.FORMS + " (default: the backup's end)")
   private @Nullable String at;
 
-  private boolean printedAny;
-
-  /** A pipe hides the exit status, so a failed export ends in a line that import refuses. */
+  /** A pipe hides the exit status, so import has to see from the output that it is incomplete. */
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    // Flushed at once, because an empty file is a valid input.
+    terminal.println(DumpMarkers.BEGIN);
+    terminal.out().flush();
     try {
-      return super.run(terminal);
+      int status = super.run(terminal);
+      terminal.println(DumpMarkers.END);
+      return status;
     } catch (CommandException failed) {
-      if (!printedAny) {
-        terminal.println(INCOMPLETE); // release 1.1 would import a lone line as a key
-      }
       terminal.println(INCOMPLETE);
       throw failed;
     }
@@ -87,43 +89,48 @@ final class ExportCommand extends ClientCommand {
     if (from == null && at != null) {
       throw CommandException.badUsage("--at needs a backup; name one with --from");
     }
-    try (JsonGenerator out = JSON.createGenerator(terminal.out())) {
+    try (JsonGenerator out = JSON.createGenerator(terminal.out());
+        Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout())) {
       if (from == null) {
-        for (KeyValue entry : client.list(prefix)) {
-          out.writeStartObject();
-          out.writeStringField("key", entry.key());
-          Formats.writeValue(out, entry.value());
-          Formats.writeLifetime(out, entry);
-          endLine(out);
-        }
+        exportCluster(client, nodes, terminal.temporaryDirectory(), out);
       } else {
-        List<Mutation> entries = new ArrayList<>(load(from, terminal).entries().values());
+        List<Mutation> entries = new ArrayList<>(load(from, nodes, terminal).entries().values());
         entries.sort(Comparator.comparing(Mutation::key));
         for (Mutation entry : entries) {
-          out.writeStartObject();
-          MutationFields.write(out, entry);
-          endLine(out);
+          writeLine(out, entry);
         }
       }
     }
     return ExitStatus.OK;
   }
 
-  private void endLine(JsonGenerator out) throws IOException {
+  private void exportCluster(QuorateClient client, Cluster nodes, Path temporary, JsonGenerator out)
+      throws CommandException, IOException, InterruptedException {
+    try {
+      new Exporter(client, nodes, prefix, temporary).run(entry -> writeLine(out, entry));
+    } catch (UncheckedIOException failed) {
+      throw CommandException.failed(
+          "cannot keep a temporary copy of the keys in "
+              + temporary
+              + "; set TMPDIR to a writable directory with enough space");
+    }
+  }
+
+  private static void writeLine(JsonGenerator out, Mutation entry) throws IOException {
+    out.writeStartObject();
+    MutationFields.write(out, entry);
     out.writeEndObject();
     out.writeRaw('\n');
-    printedAny = true;
   }
 
   /** Uses the cluster only for a revision after that of a backup file. */
-  private PastState load(Path source, Terminal terminal)
+  private PastState load(Path source, Cluster nodes, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
     Moment moment = MomentParser.parse(at);
     var keys = new Selection(Key.of(prefix), /* exact= */ false);
     Timeline timeline = Timeline.open("--from", source);
     timeline.warnOfProblems(terminal);
-    try (Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout());
-        Progress progress = Progress.on(terminal, "read")) {
+    try (Progress progress = Progress.on(terminal, "read")) {
       if (!timeline.hasFolder()
           && moment instanceof Moment.AtRevision wanted
           && wanted.revision().compareTo(timeline.lastRun().end()) > 0) {

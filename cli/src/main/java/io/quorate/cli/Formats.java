@@ -97,7 +97,7 @@ public final class Formats {
     }
   }
 
-  static void writeLifetime(JsonGenerator json, KeyValue entry) throws IOException {
+  private static void writeLifetime(JsonGenerator json, KeyValue entry) throws IOException {
     if (entry.expiresAt().isPresent()) {
       json.writeNumberField("expires_at_ms", entry.expiresAt().get().toEpochMilli());
     }

@@ -123,7 +123,8 @@ public enum DumpFormat {
       throws CommandException {
     if (fields.containsAll(Set.of("action", "node"))) {
       throw CommandException.badUsage(
-          "this is a response of etcd's v2 API; convert it with jq -c '.node | .. | objects | select(has(\"value\")) | {key, value}'");
+          "this is a response of etcd's v2 API; convert it with jq -c '.node | .. | objects | select(has(\"value\"))"
+              + " | {key, value, expires_at_ms: (if .ttl then (now + .ttl) * 1000 | floor else null end)}'");
     }
     boolean hasMessage = fields.contains("message") || fields.contains("detail");
     long unusual =

@@ -28,7 +28,7 @@ public final class DumpParser {
    * How to read the input.
    *
    * @param format null to detect it
-   * @param etcdLeaseTtl for keys with an etcd lease; zero to skip them, null to keep them for good
+   * @param etcdLeaseTtl for keys with an etcd lease; zero to skip them, null to refuse them
    */
   public record Settings(
       @Nullable DumpFormat format, @Nullable Duration etcdLeaseTtl, boolean skipInvalidKeys) {}
@@ -75,7 +75,8 @@ public final class DumpParser {
       throws IOException, CommandException {
     BufferedReader text = TextInput.open(input);
     DumpFormat format = settings.format() == null ? DumpFormat.detect(text) : settings.format();
-    JsonInput in = new JsonInput(text);
+    DumpMarkers markers = new DumpMarkers(text);
+    JsonInput in = new JsonInput(markers);
     DumpParser parser = new DumpParser(in, settings, spool, tally);
     try {
       switch (format) {
@@ -87,6 +88,7 @@ public final class DumpParser {
     } catch (JsonProcessingException invalid) {
       throw in.syntaxError(invalid);
     }
+    markers.requireComplete();
   }
 
   /** Reads to the end of the current array, or of the input. */
@@ -194,6 +196,13 @@ public final class DumpParser {
       case "key" -> entry.key = in.utf8(in.text());
       case "value" -> entry.value = in.base64();
       case "flags" -> tally.add(Tally.Count.DROPPED_FLAGS, in.isZero() ? 0 : 1);
+      case "session" -> {
+        if (!in.text().isEmpty()) {
+          throw in.error(
+              "a session holds this key, and may delete it when it ends; remove the entry, or its"
+                  + " field Session to keep the key for ever");
+        }
+      }
       default -> in.skip();
     }
   }
@@ -238,10 +247,12 @@ public final class DumpParser {
         }
         Duration ttl = settings.etcdLeaseTtl();
         if (ttl == null) {
-          tally.add(Tally.Count.DROPPED_LEASES, 1);
-        } else {
-          entry.expiresAtMillis = ttl.isZero() ? 0 : System.currentTimeMillis() + ttl.toMillis();
+          throw in.error(
+              "this key has a lease, whose time etcd's output lacks; give such keys a time to live"
+                  + " with --etcd-leases 5m, or leave them out with --etcd-leases skip");
         }
+        tally.add(Tally.Count.DROPPED_LEASES, 1);
+        entry.expiresAtMillis = ttl.isZero() ? 0 : System.currentTimeMillis() + ttl.toMillis();
       }
       default -> in.skip();
     }

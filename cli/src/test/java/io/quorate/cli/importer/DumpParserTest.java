@@ -24,9 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an import reads from its input. JSON is written with single quotes, and ~ ends a line. */
 final class DumpParserTest {
-  private static final String ETCD_LEASE =
-      "{'kvs':[{'key':'YQ==','value':'MQ==','lease':7587868402936311045}]}";
-
   @TempDir Path directory;
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private long nanos;
@@ -92,6 +89,8 @@ final class DumpParserTest {
           {'key':'a','value':''}~~{'key':'b','vaule':''} | line 3, | unknown field
           {'key':'a','value':''}~{'value':''} | line 2, | no key
           {'key':'a','value':''}~{'incomplete':true} | line 2, | export failed
+          {'kvs':[{'key':'YQ==','value':'MQ==','lease':7587868402936311045}]} | line 1, | --etcd-leases
+          [{'Key':'a','Flags':0,'Value':'MQ==','Session':'adf4238a'}] | line 1, | a session holds
           {'key':'a'}~{'key':'b','value':''} | line 1, | key or value
           {'key':'a','revision':'1.1'} | line 1, | --values
           {'key':'a','value':'','key':'b'} | line 1, | repeated
@@ -180,15 +179,40 @@ final class DumpParserTest {
     assertThat(tally.get(Tally.Count.INVALID)).isOne();
   }
 
+  /** Each character is a line: a marker for a bracket, and else a key. */
+  private static String export(String shape) {
+    return shape
+        .chars()
+        .mapToObj(
+            line ->
+                switch (line) {
+                  case '[' -> DumpMarkers.BEGIN;
+                  case ']' -> DumpMarkers.END;
+                  default -> "{'key':'" + (char) line + "','value':''}";
+                })
+        .collect(Collectors.joining("~"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[ab]", "ab", "[a][b]", "[][ab]", "][ab", "ab]"})
+  void wholeFilteredJoinedOrSortedExportIsRead(String shape) throws Exception {
+    assertThat(pairs(export(shape))).isEqualTo("a= b=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[", "[a", "[ab", "[a[b]", "[a][b"})
+  void exportThatIsCutOffBetweenLinesIsRefused(String shape) {
+    assertThatThrownBy(() -> parse(export(shape))).hasMessageContaining("cut off");
+    assertThatThrownBy(() -> parse(export(shape) + "~")).hasMessageContaining("cut off");
+  }
+
   @Test
-  void emptyInputAndDroppedLeasesAndFlagsAreReported() throws Exception {
+  void emptyInputAndDroppedFlagsAreReported() throws Exception {
     parse("");
     tally.printWarnings();
-    assertThat(parse(ETCD_LEASE).get(0).expiresAtMillis()).isEqualTo(DumpEntry.NEVER);
     parse("[{'key':'a','flags':18446744073709551615},{'key':'b','flags':0.0}]");
     tally.printWarnings();
-    assertThat(err.toString(StandardCharsets.UTF_8))
-        .contains("has no keys", "1 key had a lease", "1 key had flags");
+    assertThat(err.toString(StandardCharsets.UTF_8)).contains("has no keys", "1 key had flags");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.quorate.cli.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.importer.DumpMarkers;
 import io.quorate.cli.undo.Store.Run;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
@@ -305,7 +306,10 @@ final class RevertTest {
 
     assertThat(store.run("history", "c/old", "--from", backup).out().lines())
         .containsExactly("-\t1.1\tput\tc/old\tsaved", "-\t1.44\tdelete\tc/old");
-    assertThat(store.run("export", "c/", "--from", backup, "--at", good).out().lines()).hasSize(2);
+    assertThat(store.run("export", "c/", "--from", backup, "--at", good).out().lines())
+        .hasSize(4)
+        .startsWith(DumpMarkers.BEGIN)
+        .endsWith(DumpMarkers.END);
     assertThat(store.run("revert", "c/", "--from", backup, "--at", good, "--yes").status())
         .isZero();
     assertThat(store.values("c/")).isEqualTo(Map.of("c/old", "saved", "c/new", "after the backup"));

@@ -25,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -53,17 +55,15 @@ final class DataCommandsIT {
    * Runs a command in this JVM, with input as PowerShell saves it. Returns its output and errors.
    */
   private String run(int status, String input, String command) {
-    return run(status, input, command, new ByteArrayOutputStream());
-  }
-
-  private String run(int status, String input, String command, ByteArrayOutputStream out) {
+    var out = new ByteArrayOutputStream();
     var in =
         new ByteArrayInputStream(
             ("\ufeff" + input.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE));
     var terminal =
         new Terminal(in, out, new PrintStream(out, true, StandardCharsets.UTF_8), variables());
     int actual = CommandRunner.run("help", terminal, command.split(" ", -1));
-    String printed = out.toString(StandardCharsets.UTF_8).strip();
+    // An export ends in a line of whitespace.
+    String printed = out.toString(StandardCharsets.UTF_8).replaceFirst("\\R\\z", "");
     assertThat(actual).as("%s", printed).isEqualTo(status);
     return printed;
   }
@@ -174,18 +174,47 @@ final class DataCommandsIT {
     ProcessNode node = nodes.processes(ClusterPlan.of(0)).leader();
     url = node.url();
     run(0, lines(1_001, 1, "v"), "import");
-    var killingOutput =
-        new ByteArrayOutputStream() {
-          @Override
-          public synchronized void write(byte[] bytes, int offset, int length) {
-            if (size() == 0) {
-              node.kill();
-            }
-            super.write(bytes, offset, length);
-          }
-        };
-    assertThat(run(2, run(1, "", "export --timeout 2s", killingOutput), "import"))
-        .contains("line 1001", "the export failed");
+    List<String> whole = run(0, "", "export").lines().toList();
+    for (int kept : List.of(1, 500, whole.size() - 1)) {
+      assertThat(run(2, String.join("\n", whole.subList(0, kept)), "import")).contains("cut off");
+    }
+    node.kill();
+    assertThat(run(2, run(1, "", "export --timeout 2s"), "import")).contains("the export failed");
+  }
+
+  @Test
+  void exportShowsOneMomentWhileBatchesMoveAKey() {
+    try (QuorateClient client = start(ClusterPlan.of(2))) {
+      // The keys that the batches write are on the first and on the last page.
+      run(0, lines(6_000, 1, "v".repeat(200)), "import");
+      client.put("k/!0", "order");
+      var stopped = new AtomicBoolean();
+      CompletableFuture<Void> mover =
+          CompletableFuture.runAsync(
+              () -> {
+                for (int move = 0; !stopped.get(); move++) {
+                  client.batch(
+                      List.of(
+                          Operation.delete(placeOf(move)),
+                          Operation.put(placeOf(move + 1), "order")));
+                }
+              });
+      try {
+        for (int export = 0; export < 10; export++) {
+          List<String> keys =
+              run(0, "", "export k/").lines().filter(line -> line.contains("\"key\"")).toList();
+          assertThat(keys.size()).isEqualTo(6_001);
+          assertThat(keys).filteredOn(line -> line.contains("order")).hasSize(1);
+        }
+      } finally {
+        stopped.set(true);
+        mover.join();
+      }
+    }
+  }
+
+  private static String placeOf(int move) {
+    return (move % 2 == 0 ? "k/!" : "k/~") + move;
   }
 
   @Test
@@ -227,6 +256,7 @@ final class DataCommandsIT {
       dump = etcd.control("get", "", "--prefix", "-w", "json");
     }
     try (QuorateClient client = start(ClusterPlan.of(0))) {
+      assertThat(run(2, dump, "import")).contains("--etcd-leases");
       assertThat(run(0, dump, "import --etcd-leases skip"))
           .endsWith("imported 1502 keys; skipped 1 expired");
       assertThat(client.list(""))

@@ -18,7 +18,8 @@ public final class ImportRunbook {
   private static final String ETCD_V2 =
       """
       {"action": "get", "node": {"dir": true, "nodes": [
-        {"key": "/v2", "dir": true, "nodes": [{"key": "/v2/key", "value": "imported"}]}]}}""";
+        {"key": "/v2", "dir": true, "nodes": [{"key": "/v2/key", "value": "imported"},
+          {"key": "/v2/session", "value": "", "ttl": 600}]}]}}""";
 
   private static final String CONFIG_MAP =
       """
@@ -61,6 +62,7 @@ public final class ImportRunbook {
 
     terminal.type("echo '" + ETCD_V2 + "' >etcd-v2.json");
     assertOverwritesOnlyAtTheEnd("etcd-v2.json", "/v2/key", "jq");
+    assertThat(terminal.type("quorate export /v2/session")).contains("expires_at_ms");
 
     workstation.standIn("kubectl", "echo '" + CONFIG_MAP + "'");
     assertOverwritesOnlyAtTheEnd("kubectl", "currency", "kubectl", "jq");

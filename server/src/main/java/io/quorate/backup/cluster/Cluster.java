@@ -148,6 +148,7 @@ public final class Cluster implements AutoCloseable {
         status.getString("incarnation", ""),
         status.requireLong("epoch"),
         new Mark(status.requireLong("confirmed_version"), sentMillis, receivedMillis),
+        status.getLong("last_version", status.requireLong("confirmed_version")),
         1 + status.getObjects("followers").size(),
         status.getLong("store_bytes", 0));
   }

@@ -18,12 +18,18 @@ public record LeaderStatus(
     String incarnation,
     long epoch,
     Mark mark,
+    long lastVersion,
     int nodes,
     long storeBytes) {
 
   /** All writes through this revision are confirmed. */
   public Revision confirmed() {
     return new Revision(epoch, mark.version());
+  }
+
+  /** No reader has seen a write after this revision. */
+  public Revision last() {
+    return new Revision(epoch, lastVersion);
   }
 
   public boolean isSameLeadership(LeaderStatus other) {
