@@ -111,6 +111,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   @Override
   protected void initChannel(Channel channel) {
     Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());
+    guard.onConnected(caller);
     RequestDecoder decoder = new RequestDecoder(currentRoutes, options, caller);
     ConnectionActivity traffic = new ConnectionActivity();
     HttpPipeliningHandler pipelining =

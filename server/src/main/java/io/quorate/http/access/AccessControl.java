@@ -7,6 +7,7 @@ import io.quorate.access.Login;
 import io.quorate.access.Role;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AllowedOrigins;
+import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
@@ -40,12 +41,21 @@ public final class AccessControl {
   private final boolean unauthenticated;
   private final boolean hasClientTokens;
   private final BrowserPolicy browsers;
+  private final HostPolicy hosts;
   private final AuthFailureThrottle throttle = new AuthFailureThrottle();
 
   public AccessControl(Credentials credentials, AllowedOrigins origins) {
     this.unauthenticated = credentials.isUnsecured();
     this.hasClientTokens = credentials.authenticatesClients();
     this.browsers = new BrowserPolicy(origins);
+    this.hosts = new HostPolicy(origins, PortForwarders.ofThisMachine());
+  }
+
+  /** Must be called before the first request of each connection. */
+  public void onConnected(Caller caller) {
+    if (!hasClientTokens) {
+      hosts.onConnected(caller);
+    }
   }
 
   /**
@@ -55,7 +65,7 @@ public final class AccessControl {
    * @return whether the request was rejected
    */
   public boolean refuses(Exchange exchange, boolean bodyFollows) {
-    String foreignPage = hasClientTokens ? null : browsers.refusalWithoutTokens(exchange);
+    String foreignPage = hasClientTokens ? null : refusalWithoutTokens(exchange);
     if (foreignPage != null) {
       Response forbidden = forbidden(exchange, foreignPage);
       exchange.respond(bodyFollows ? forbidden.closing() : forbidden);
@@ -89,6 +99,11 @@ public final class AccessControl {
           .schedule(() -> exchange.respond(response), delayMillis, TimeUnit.MILLISECONDS);
     }
     return true;
+  }
+
+  private @Nullable String refusalWithoutTokens(Exchange exchange) {
+    String foreignHost = hosts.refusal(exchange);
+    return foreignHost == null ? browsers.refusalWithoutTokens(exchange) : foreignHost;
   }
 
   private @Nullable Response refusal(Exchange exchange, Permission needs) {

@@ -2,7 +2,6 @@ package io.quorate.http.access;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.util.NetUtil;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
@@ -14,22 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps foreign web pages from using a node through their visitor's browser. A page can neither set
- * nor remove Origin, Via and the Sec-Fetch headers (WHATWG Fetch). But a read of its own origin
- * over plain HTTP has none of these, and is recognised by User-Agent, which Firefox lets a page
- * replace. A fast-path request never counts as a browser's.
+ * nor remove Origin, Via and the Sec-Fetch headers (WHATWG Fetch). A read of its own origin over
+ * plain HTTP has none of these, so {@link HostPolicy} keeps foreign pages from sharing the node's
+ * origin. A fast-path request never counts as a browser's.
  */
 public final class BrowserPolicy {
   /** Browsers send this only to HTTPS URLs and to loopback. */
   private static final String FETCH_SITE = "sec-fetch-site";
 
   private static final String FETCH_MODE = "sec-fetch-mode";
-
-  /**
-   * Names that no site on the internet can have: without a dot, or under a reserved top-level
-   * domain.
-   */
-  private static final Pattern PRIVATE_NAME =
-      Pattern.compile("[^.]*|.*\\.(localhost|local|internal)");
 
   private static final Pattern ORIGIN_OF_URL = Pattern.compile("[^/]*//[^/]*");
 
@@ -40,7 +32,7 @@ public final class BrowserPolicy {
   }
 
   /** Whether a browser sent the request. Some other clients send one of its headers, too. */
-  private static boolean isBrowser(HttpHeaders headers) {
+  static boolean isBrowser(HttpHeaders headers) {
     return headers.contains(HttpHeaderNames.ORIGIN)
         || headers.contains(FETCH_SITE)
         || (headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/")
@@ -56,12 +48,6 @@ public final class BrowserPolicy {
         || !isBrowser(headers)
         || origins.allows(exchange)) {
       return null;
-    }
-    String host = host(headers).replaceFirst(":[0-9]*$", "").replaceFirst("\\.$", "");
-    if (!isTrusted(host, exchange)) {
-      return "this node does not serve browsers under the name "
-          + PercentEncoding.excerpt(host)
-          + ": set ADVERTISE_URL to this address, or add it to ALLOWED_ORIGINS";
     }
     if (!headers.contains(HttpHeaderNames.ORIGIN) && !isEmbeddedElsewhere(headers)) {
       return null;
@@ -90,19 +76,9 @@ public final class BrowserPolicy {
         + ", is not in this node's ALLOWED_ORIGINS; if it is this node's own page behind a proxy, set ADVERTISE_URL";
   }
 
-  /**
-   * Whether this name cannot be one that a site has pointed at this node (DNS rebinding). Over
-   * HTTPS, this node or its proxy has a certificate for the name.
-   */
-  private boolean isTrusted(String host, Exchange exchange) {
-    HttpHeaders headers = exchange.headers();
-    return host.startsWith("[")
-        || NetUtil.isValidIpV4Address(host)
-        || PRIVATE_NAME.matcher(host).matches()
-        || origins.knowsHost(host)
-        || exchange.caller().isEncrypted()
-        || headers.contains(HttpHeaderNames.VIA)
-        || (headers.contains(FETCH_SITE) && !pageOrigin(headers).equals("http://" + host(headers)));
+  /** Whether the headers show that a browser has reached this node's proxy over HTTPS. */
+  static boolean usesHttps(HttpHeaders headers) {
+    return headers.contains(FETCH_SITE) && !pageOrigin(headers).equals("http://" + host(headers));
   }
 
   /** Whether another site loads the response as an image or a script, which sends no Origin. */

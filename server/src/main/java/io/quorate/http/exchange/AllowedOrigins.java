@@ -2,7 +2,9 @@ package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
+import io.netty.util.NetUtil;
 import io.quorate.cluster.HttpUrl;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +70,18 @@ public final class AllowedOrigins {
   /** Returns a copy that knows under which URLs this node is reached. */
   public AllowedOrigins withOwn(List<HttpUrl> urls) {
     return new AllowedOrigins(any, named, List.copyOf(urls));
+  }
+
+  /**
+   * Whether one of this node's URLs names loopback, as when a container's port is published there.
+   */
+  public boolean isPublishedOnLoopback() {
+    return own.stream().map(HttpUrl::host).anyMatch(AllowedOrigins::isLoopback);
+  }
+
+  private static boolean isLoopback(String host) {
+    InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
+    return address == null ? host.equalsIgnoreCase("localhost") : address.isLoopbackAddress();
   }
 
   /** Whether this is the origin of one of this node's URLs. */

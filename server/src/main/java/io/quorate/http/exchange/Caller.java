@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,12 @@ public final class Caller {
 
   private int signedGeneration = -1;
 
+  /** Which values of Host the caller may use; null for all. */
+  private @Nullable Predicate<String> allowedHosts;
+
+  /** The last value of Host that {@link #allowedHosts} accepted on the fast path. */
+  private byte[] lastAllowedHost = EMPTY;
+
   /**
    * @param address the remote address; null if the connection has none
    * @param localAddress null if the connection has none
@@ -64,6 +71,28 @@ public final class Caller {
   public void encrypted(boolean hasNodeCertificate) {
     encrypted = true;
     certified = hasNodeCertificate;
+  }
+
+  /** Restricts the values of Host that the caller may use without TLS. */
+  public void restrictHosts(Predicate<String> allowed) {
+    allowedHosts = allowed;
+  }
+
+  public boolean mayUseHost(String host) {
+    return allowedHosts == null || encrypted || allowedHosts.test(host);
+  }
+
+  /** As {@link #mayUseHost(String)}, for the bytes between {@code from} and {@code to}. */
+  public boolean mayUseHost(byte[] head, int from, int to) {
+    if (allowedHosts == null
+        || Arrays.equals(head, from, to, lastAllowedHost, 0, lastAllowedHost.length)) {
+      return true;
+    }
+    boolean allowed = mayUseHost(new String(head, from, to - from, StandardCharsets.US_ASCII));
+    if (allowed) {
+      lastAllowedHost = Arrays.copyOfRange(head, from, to);
+    }
+    return allowed;
   }
 
   public boolean isEncrypted() {

@@ -54,7 +54,7 @@ public final class FastPathDecoder {
   public @Nullable FastPathRequest read(ByteBuf in, Caller caller) {
     FastPathHeadParser head = FastPathHeadParser.ofThisThread();
     Form form = head.read(in, forms, maxHeadBytes);
-    if (form == null) {
+    if (form == null || (form.fromClient() && !head.hasAllowedHost(caller))) {
       return null;
     }
     int bodyBytes = Math.max(0, head.contentLength());

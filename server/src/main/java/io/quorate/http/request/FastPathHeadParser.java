@@ -101,6 +101,8 @@ public final class FastPathHeadParser {
   private int keyEnd;
   private int queryEnd;
   private boolean hostSeen;
+  private int hostStart;
+  private int hostEnd;
   private HttpHeaders headers = FastPathRequest.NO_HEADERS;
   private int contentLength;
   private int loginStart;
@@ -175,6 +177,11 @@ public final class FastPathHeadParser {
   /** The declared length of the body; -1 if there is no body. */
   int contentLength() {
     return contentLength;
+  }
+
+  /** Whether the caller may use the head's value of Host. */
+  boolean hasAllowedHost(Caller caller) {
+    return caller.mayUseHost(bytes, hostStart, hostEnd);
   }
 
   /** Whether the head has an Authorization header. */
@@ -293,9 +300,10 @@ public final class FastPathHeadParser {
     boolean duplicate = hostSeen;
     hostSeen = true;
     skipSpaces();
-    int start = at;
-    at = HostName.end(bytes, start, bytes.length);
-    return !duplicate && at > start && endOfLine();
+    hostStart = at;
+    hostEnd = HostName.end(bytes, hostStart, bytes.length);
+    at = hostEnd;
+    return !duplicate && hostEnd > hostStart && endOfLine();
   }
 
   private boolean accept() {

@@ -169,7 +169,7 @@ public enum Variable {
   ALLOWED_ORIGINS(
       "none",
       "up to 64 origins such as https://example.org, comma-separated, or * for any",
-      "origins whose web pages may use this node (CORS); browsers may also reach the node under these host names"),
+      "origins whose web pages may use this node (CORS); clients may also reach the node under these host names"),
   TLS(
       "required if TLS_CERT is set, otherwise off",
       "off, or with TLS_CERT and TLS_KEY: optional or required",
