@@ -115,8 +115,8 @@ public final class Operation {
   /**
    * The value does not expire during an outage in which nobody can renew it, nor until this long
    * after writes are possible again. Follows {@link #ttl} or {@link #renew}; a renewal without a
-   * grace period removes it. The write fails with a {@link RejectedException} while a node is of
-   * release 1.1 or earlier.
+   * grace period keeps the current one. The write fails with a {@link RejectedException} while a
+   * node is of release 1.1 or earlier.
    */
   public Operation grace(Duration time) {
     if (item.ttl().isEmpty() || item.ttl().equals("keep")) {
@@ -147,7 +147,10 @@ public final class Operation {
     return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
-  /** The value has the expiry and grace period of the current one, or belongs to the same lease. */
+  /**
+   * The value has the expiry and grace period of the current one, or belongs to the same lease. If
+   * the key is absent or has expired, the write fails with a {@link ConditionFailedException}.
+   */
   public Operation keepTtl() {
     return withLifetime("keep", "", "", "", null);
   }

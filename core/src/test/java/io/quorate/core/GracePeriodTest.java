@@ -11,6 +11,7 @@ import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
@@ -130,6 +131,31 @@ final class GracePeriodTest {
         .isEqualTo(GRACE_MILLIS);
     run(TTL_MILLIS + 50);
     assertThat(read("lease")).isEqualTo(Presence.ABSENT);
+  }
+
+  @Test
+  void renewalWithoutGraceOutlastsTheNextOutage() {
+    write(lease("lease"));
+    write(new Change(Key.of("lease"), null, new Condition(EntityTags.ANY, null), TTL_MILLIS));
+    loseFollowerFor(1_500);
+    assertExpiresAfterGrace("lease");
+  }
+
+  @Test
+  void successorOfAnExpiredLeaseInheritsNoGrace() {
+    write(lease("lease"));
+    write(
+        new Change(
+            Key.of("member"),
+            new byte[0],
+            Condition.NONE,
+            0,
+            Key.of("lease"),
+            Operation.Basic.WRITE,
+            0));
+    run(TTL_MILLIS + 50);
+    write(put("lease", TTL_MILLIS));
+    assertThat(store.newest(Key.of("lease"))).extracting(Entry::graceMillis).isEqualTo(0L);
   }
 
   @Test

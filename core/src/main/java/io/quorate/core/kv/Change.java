@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param ttlMillis the value's time to live; 0 if it never expires, or {@link #KEEP_TTL}. In a
  *     resolved change, it is negative for a kept expiry time that has passed
  * @param lease the key of the lease that the value belongs to; null for none
- * @param graceMillis for how long after an outage the value does not expire; 0 for none. It has an
- *     effect only with a time to live
+ * @param graceMillis for how long after an outage the value does not expire. It has an effect only
+ *     with a time to live. With 0, only {@link Renewals} give the value a grace period, and with
+ *     {@link #NO_GRACE} it has none
  * @param ttlKeptFrom in a resolved change, the revision whose expiry the value keeps; otherwise
  *     null. Only a {@link WriteObserver} uses it
  */
@@ -35,6 +36,9 @@ public record Change(
     @Nullable Revision ttlKeptFrom) {
   /** The new value has the expiry time and grace period of the current one, or the same lease. */
   public static final long KEEP_TTL = -1;
+
+  /** The new value has no grace period, even if it renews one that has. */
+  public static final long NO_GRACE = -1;
 
   /** This record, its operation, and the objects around its key, value and lease. */
   private static final long BYTES = 160;

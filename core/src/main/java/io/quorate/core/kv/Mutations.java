@@ -69,7 +69,7 @@ public final class Mutations {
       return new Mutation(change.key(), change.value(), epoch, version);
     }
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
-    long graceMillis = ttlMillis == 0 ? 0 : change.graceMillis();
+    long graceMillis = ttlMillis == 0 ? 0 : Math.max(0, change.graceMillis());
     var attributes =
         new Attributes(
             request.writeQuorum(),

@@ -8,6 +8,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Deduplicator;
 import io.quorate.core.kv.Expirer;
 import io.quorate.core.kv.Leases;
+import io.quorate.core.kv.Renewals;
 import io.quorate.core.kv.Results;
 import io.quorate.core.kv.WriteLists;
 import io.quorate.core.kv.WriteRequest;
@@ -111,7 +112,7 @@ final class Proposer {
       return refuse(request, Leases.UNSUPPORTED, nowNanos);
     }
     if (attaches || request.anyChange(change -> change.reads() || change.ttlMillis() != 0)) {
-      if (!state.allowsGrace() && request.anyChange(change -> change.graceMillis() != 0)) {
+      if (!state.allowsGrace() && request.anyChange(change -> change.graceMillis() > 0)) {
         return refuse(request, Refusal.unsupported("grace periods"), nowNanos);
       }
       clock.countSleep(nowNanos);
@@ -150,7 +151,7 @@ final class Proposer {
   private WriteRequest resolve(WriteRequest request, long timeMillis) {
     WriteRequest selected =
         request.isList() ? lists.select(request, writes.lastRevision()) : request;
-    return Leases.requireLeases(selected.resolve(store, timeMillis));
+    return Leases.requireLeases(Renewals.keepGrace(selected.resolve(store, timeMillis), store));
   }
 
   /** Refuses the request if a change cannot be applied to the newest entry of its key. */

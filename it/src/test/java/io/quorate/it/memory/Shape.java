@@ -100,8 +100,9 @@ enum Shape {
     if (this == LONG_TAG_LIST) {
       return request(line, fields + condition.replace('_', '-') + ": " + tags(2600) + "\r\n", body);
     }
+    String ignored = method.equals("GET") ? "&a" : "&"; // a write takes no unknown name
     return request(
-        line + "&" + condition + "=9.9" + (this == MANY_PARAMETERS ? "&a".repeat(4000) : ""),
+        line + "&" + condition + "=9.9" + (this == MANY_PARAMETERS ? ignored.repeat(4000) : ""),
         fields + (this == MANY_FIELDS ? "a:b\r\n".repeat(5000) : ""),
         body);
   }

@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the query parameters that a write, read, listing or watch ignored, such as misspelled
- * ones. Uses a header, so that the body has no fields that a client might not expect.
+ * Reports the query parameters that a read, listing or watch ignored, such as misspelled ones. Uses
+ * a header, so that the body has no fields that a client might not expect. A write refuses such
+ * parameters instead, see {@link UnusedOptions}.
  */
 public final class IgnoredParameters {
 
@@ -38,23 +39,13 @@ public final class IgnoredParameters {
     return known == null ? List.of() : query.namesExcept(known.names());
   }
 
-  /**
-   * Null for a route that reports nothing. The other writes of one key know the parameters of a
-   * PUT, and a list of writes those of a batch: they refuse the ones that would change their
-   * meaning.
-   */
+  /** Null for a route that reports nothing. */
   private static @Nullable RouteParameters knownParameters(Exchange exchange) {
     if (exchange.kind() == RequestKind.READ) {
       return RouteParameters.READ_KEY;
     }
     if (exchange.kind() == RequestKind.WRITE) {
-      if (exchange.method().equals(HttpMethod.DELETE)
-          && exchange.target().path().equals(Paths.KEY_LIST)) {
-        return RouteParameters.DELETE_PREFIX;
-      }
-      return exchange.method().equals(HttpMethod.POST)
-          ? RouteParameters.BATCH
-          : RouteParameters.PUT_KEY;
+      return null;
     }
     if (exchange.method().equals(HttpMethod.POST) && exchange.target().path().equals(Paths.WATCH)) {
       return RouteParameters.WATCH_LIST;

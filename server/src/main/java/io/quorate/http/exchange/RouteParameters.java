@@ -41,6 +41,7 @@ import static io.quorate.http.text.QueryParameter.ZONES;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.http.text.QueryParameter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The query parameters of each route that has any. Tests compare this table with {@code
@@ -122,6 +123,7 @@ public enum RouteParameters {
   READY(HttpMethod.GET, Paths.READY, MAX_LAG),
   EVENTS(HttpMethod.GET, Paths.EVENTS, SINCE, LIMIT, TIMELINE, KEY, PREFIX, LOCAL),
   USAGE(HttpMethod.GET, Paths.USAGE, PREFIX, DELIMITER, AFTER, LIMIT),
+  CHANGE_CONFIG(HttpMethod.PATCH, Paths.CONFIG, TIMEOUT),
   PROMOTE(HttpMethod.POST, Paths.PROMOTE, FORCE, TIMEOUT),
   SWITCHOVER(HttpMethod.POST, Paths.SWITCHOVER, TO, TIMEOUT),
   CHANGE_MEMBERS(HttpMethod.POST, Paths.MEMBERS, ADD, REMOVE, TIMEOUT);
@@ -134,6 +136,14 @@ public enum RouteParameters {
     this.method = method;
     this.path = path;
     this.names = QueryParameter.texts(List.of(parameters));
+  }
+
+  /** Returns the route with this method and exactly this path, which must be in the table. */
+  public static RouteParameters of(HttpMethod method, String path) {
+    return Stream.of(values())
+        .filter(route -> route.method.equals(method) && route.path.equals(path))
+        .findFirst()
+        .orElseThrow();
   }
 
   public HttpMethod method() {

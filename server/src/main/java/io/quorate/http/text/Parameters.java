@@ -144,7 +144,7 @@ public final class Parameters {
     return lifetimeMillis("ttl", text, "keep, or ", errors);
   }
 
-  /** {@code grace}, in milliseconds; 0 if omitted. */
+  /** {@code grace}, as {@link Change#graceMillis}; 0 if omitted. */
   public static long graceMillis(Query query, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.GRACE, errors);
     return text.isEmpty() ? 0 : graceMillis(text, errors);
@@ -152,7 +152,10 @@ public final class Parameters {
 
   /** The milliseconds in the text of a {@code grace}. */
   public static long graceMillis(String text, ValidationErrors errors) {
-    return lifetimeMillis("grace", text, "", errors);
+    if (text.equals("none")) {
+      return Change.NO_GRACE;
+    }
+    return lifetimeMillis("grace", text, "none, or ", errors);
   }
 
   /** The milliseconds in the text of a {@code ttl_if_new}. */

@@ -118,7 +118,7 @@ final class MembersTest {
   @CsvSource({
     "'', add and remove are missing",
     "?timeout=5s, add and remove are missing",
-    "?nodes=3, add and remove are missing",
+    "?nodes=3, nodes is not a parameter",
     "?add=, add is empty",
     "?add, add is empty",
     "?remove=, remove is empty",

@@ -30,7 +30,7 @@ final class RouteParametersTest {
       // These parse the parameters of a PUT, in order to refuse those that do not apply.
       case RENEW_KEY, DELETE_KEY -> RouteParameters.PUT_KEY.names();
       // The timeout limits forwarding, which a leader does not need.
-      case STATUS, SNAPSHOT ->
+      case STATUS, SNAPSHOT, CHANGE_CONFIG ->
           route.names().stream().filter(name -> !name.equals("timeout")).toList();
       default -> route.names();
     };

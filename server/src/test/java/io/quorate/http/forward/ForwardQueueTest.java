@@ -40,7 +40,7 @@ final class ForwardQueueTest {
   private final int port = loopback.serve(server, follower);
 
   private static String put(int number) {
-    return Wire.request("PUT", "/v1/kv/k?n=" + number, "v" + number, "Idempotency-Key: i" + number);
+    return Wire.request("PUT", "/v1/kv/k", "v" + number, "Idempotency-Key: i" + number);
   }
 
   /** A leader that sends the nth of these texts after its nth request. */
@@ -53,7 +53,7 @@ final class ForwardQueueTest {
 
   private static List<Integer> arrivals(ScriptedLeader leader) {
     return leader.heads.stream()
-        .map(head -> Integer.valueOf(head.replaceAll("(?s).*\\?n=(\\d+).*", "$1")))
+        .map(head -> Integer.valueOf(head.replaceAll("(?si).*Idempotency-Key: i(\\d+).*", "$1")))
         .toList();
   }
 

@@ -35,7 +35,6 @@ final class GraceTest {
   void graceIsShownBesideTheExpiry(String ttl) {
     ReceivedResponse written = wire.put("/v1/kv/k?ttl=" + ttl + "&grace=10s", "v");
     assertThat(ok(written)).contains("expires_at_ms", TEN_SECONDS);
-    assertThat(written.header("Ignored-Parameters")).isNullOrEmpty();
     assertThat(read()).contains("expires_at_ms", TEN_SECONDS);
     assertThat(ok(wire.call("GET", "/v1/kv?prefix=&values=true"))).contains(TEN_SECONDS);
     assertThat(ok(batch("{'op':'get','key':'k'}"))).contains(TEN_SECONDS);
@@ -50,9 +49,32 @@ final class GraceTest {
     ok(wire.call("PATCH", "/v1/kv/k?ttl=1m&grace=2s"));
     assertThat(read()).contains("\"grace_ms\":2000");
     ok(wire.call("PATCH", "/v1/kv/k?ttl=1m"));
+    assertThat(read()).contains("\"grace_ms\":2000");
+    assertThat(ok(wire.call("PATCH", "/v1/kv/k?ttl=1m&grace=none"))).doesNotContain("grace_ms");
     assertThat(read()).doesNotContain("grace_ms");
     ok(batch("{'op':'add','key':'k','amount':1,'ttl':'1m','grace':'10s'}"));
     assertThat(read()).contains(TEN_SECONDS);
+  }
+
+  @Test
+  void putOfALeaseWithKeysKeepsItsGrace() {
+    ok(wire.put("/v1/kv/k?ttl=1m&grace=10s", "1"));
+    ok(wire.put("/v1/kv/member?lease=k", ""));
+    ok(wire.put("/v1/kv/k?ttl=2m", "2"));
+    ok(batch("{'op':'put','key':'k','value':'3','ttl':'3m'}"));
+    ok(batch("{'op':'add','key':'k','amount':1,'ttl':'4m'}"));
+    assertThat(read()).contains(TEN_SECONDS);
+    ok(batch("{'op':'put','key':'k','value':'3','ttl':'3m','grace':'none'}"));
+    assertThat(read()).doesNotContain("grace_ms");
+  }
+
+  @Test
+  void putThatOnlyRenewsKeepsTheGraceAndAnyOtherReplacesIt() {
+    ok(wire.put("/v1/kv/k?ttl=1m&grace=10s", "holder"));
+    ok(wire.put("/v1/kv/k?ttl=1m&if_match=1.1", "holder"));
+    assertThat(read()).contains(TEN_SECONDS);
+    ok(wire.put("/v1/kv/k?ttl=1m&if_match=1.2", "successor"));
+    assertThat(read()).doesNotContain("grace_ms");
   }
 
   @ParameterizedTest
@@ -64,8 +86,8 @@ final class GraceTest {
           PUT    | ttl=keep&grace=1s          | also keeps the grace period
           PUT    | lease=l&grace=1s           | give grace to the lease
           PUT    | lease=l&ttl=lease&grace=1s | give grace to the lease
-          PUT    | ttl=1m&grace=0s            | grace=0s: grace takes a number
-          PUT    | ttl=1m&grace=10            | grace=10: grace takes a number
+          PUT    | ttl=1m&grace=0s            | grace=0s: grace takes none, or a number
+          PUT    | ttl=1m&grace=10            | grace=10: grace takes none, or a number
           PUT    | ttl=1m&grace=36501d        | up to 36500d
           PUT    | ttl=1m&grace=              | grace is empty
           PUT    | ttl=graced:1m              | ttl=graced:1m: ttl takes
@@ -87,7 +109,7 @@ final class GraceTest {
           'op':'put','value':'','grace':'1s'             | add a ttl
           'op':'add','amount':1,'grace':'1s'             | add a ttl
           'op':'put','value':'','lease':'l','grace':'1s' | give grace to the lease
-          'op':'put','value':'','ttl':'1m','grace':'0s'  | grace takes a number
+          'op':'put','value':'','ttl':'1m','grace':'0s'  | grace takes none, or a number
           'op':'put','value':'','ttl':'1m','grace':10    | grace takes a string
           'op':'delete','grace':'1s'                     | a delete takes no grace
           """)

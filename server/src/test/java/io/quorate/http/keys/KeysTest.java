@@ -208,11 +208,6 @@ final class KeysTest {
   }
 
   @Test
-  void unknownParametersAreIgnored() {
-    assertThat(wire.put("/v1/kv/k?ww=9&color=red", "v").status()).isEqualTo(200);
-  }
-
-  @Test
   void onlyLocalReadsSeeUnconfirmedWrites() {
     wire.put("/v1/kv/k", "old");
     leader.holding();
@@ -230,7 +225,7 @@ final class KeysTest {
     wire.put("/v1/kv/k?%77=9", "v").assertNotApplied(400);
     wire.put("/v1/kv/k?w=1&%77=1", "v").assertNotApplied(400);
     assertThat(wire.put("/v1/kv/k?%77=2", "v").text()).contains("\"required\":2");
-    assertThat(wire.put("/v1/kv/k?%7=9&%77w=9&ww=9", "v").text()).contains("\"required\":3");
+    assertThat(wire.put("/v1/kv/k?%77w=2", "v").text()).contains("ww is not a parameter");
   }
 
   @Test

@@ -61,16 +61,6 @@ final class PrefixDeleteTest {
   }
 
   @Test
-  void noWriteIgnoresATrialButOtherUnknownParametersAreIgnored() {
-    wire.put("/v1/kv/a1?dry_run=true", "v").assertNotApplied(400);
-    wire.callWithBody("POST", "/v1/batch?dry_run=1", "[{\"op\":\"delete\",\"key\":\"a\"}]")
-        .assertNotApplied(400);
-    wire.call("POST", "/v1/members?remove=f1&dry_run=true").assertNotApplied(400);
-    put("a1?dry_run=false&limit=1");
-    assertThat(delete("prefix=a&trace=7&recurse").text()).startsWith("{\"deleted\":1,");
-  }
-
-  @Test
   void continuesAfterAThousandKeys() {
     IntStream.range(1000, 2001).forEach(number -> put("k" + number));
     assertThat(delete("prefix=k").text()).startsWith("{\"deleted\":1000,\"next\":\"k1999\"");
@@ -145,10 +135,5 @@ final class PrefixDeleteTest {
     put("a");
     wire.call("DELETE", target).assertNotApplied(400);
     assertThat(leader.lastVersion()).isEqualTo(1);
-  }
-
-  @Test
-  void deleteThatRulesOutRecursionStillWorks() {
-    assertThat(wire.call("DELETE", "/v1/kv/a?recursive=false").status()).isEqualTo(200);
   }
 }

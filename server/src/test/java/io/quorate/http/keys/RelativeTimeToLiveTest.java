@@ -44,7 +44,41 @@ final class RelativeTimeToLiveTest {
     ReceivedResponse read = wire.call("GET", "/v1/kv/k", "Accept: application/json");
     assertThat(read.text()).contains("\"value\":\"3\"");
     assertThat(expiry(read)).isEqualTo(first);
-    assertThat(expiry(wire.put("/v1/kv/new?ttl=keep", "1"))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"absent", "expired", "deleted", "member"})
+  void keepCreatesNoKey(String key) {
+    wire.put("/v1/kv/expired?ttl=10ms", "1");
+    wire.put("/v1/kv/member?lease=expired", "1");
+    wire.put("/v1/kv/deleted?ttl=1h", "1");
+    wire.call("DELETE", "/v1/kv/deleted");
+    leader.passTime(SECOND_NANOS / 10);
+
+    ReceivedResponse refused = wire.put("/v1/kv/" + key + "?ttl=keep", "2");
+    refused.assertNotApplied(412);
+    assertThat(refused.text()).contains("no lifetime to keep");
+    wire.put("/v1/kv/" + key + "?ttl=keep", "2", "If-None-Match: *").assertNotApplied(412);
+    post("batch", key, "'op':'put','value':'2','ttl':'keep'").assertNotApplied(412);
+    post("batch", key, "'op':'add','amount':1,'ttl':'keep'").assertNotApplied(412);
+    assertThat(post("writes", key, "'op':'add','amount':1,'ttl':'keep'").text())
+        .contains("\"versions\":[null]");
+    assertThat(wire.call("GET", "/v1/kv/" + key).status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"batch", "writes"})
+  void addThatKeepsCreatesACounterOnlyWithItsOwnTimeToLive(String route) {
+    post(route, "n", "'op':'add','amount':1,'ttl':'keep','ttl_if_new':'1m'");
+    post(route, "n", "'op':'add','amount':1,'ttl':'keep'");
+    ReceivedResponse read = wire.call("GET", "/v1/kv/n", "Accept: application/json");
+    assertThat(read.text()).contains("\"value\":\"2\"");
+    assertThat(expiry(read)).isPositive();
+  }
+
+  private ReceivedResponse post(String route, String key, String fields) {
+    String items = "[{'key':'" + key + "'," + fields + "}]";
+    return wire.callWithBody("POST", "/v1/" + route, items.replace('\'', '"'));
   }
 
   @Test

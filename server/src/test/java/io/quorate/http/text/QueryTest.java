@@ -16,8 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Query strings as the libraries of clients write them. */
 final class QueryTest {
 
-  private static final String BATCH = "[{\"op\":\"put\",\"key\":\"a\",\"value\":\"v\"}]";
-
   private final TestLeader leader = new TestLeader(2);
   private final Wire wire = new Wire(leader);
 
@@ -50,7 +48,6 @@ final class QueryTest {
   void parameterNameIgnoresCase(String query) {
     ReceivedResponse written = wire.put("/v1/kv/k?" + query, "v");
     assertThat(written.text()).contains("\"required\":2");
-    assertThat(written.header("Ignored-Parameters")).isEmpty();
   }
 
   @Test
@@ -62,37 +59,21 @@ final class QueryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "w=1&tll=30s, tll",
-    "quorum=2&w=1&_=17&&, 'quorum, _'",
-    "tt%6C=1s&tim%65=1s, tim%65",
+    "timeout=1s&tll=30s, tll",
+    "quorum=2&timeout=1s&_=17&&, 'quorum, _'",
+    "ti%6Deout=1s&tim%65=1s, tim%65",
     "'a,b=1', a%2Cb"
   })
-  void responseToAWriteNamesIgnoredParameters(String query, String ignored) {
-    for (ReceivedResponse response :
-        List.of(
-            wire.put("/v1/kv/k?" + query, "v"),
-            wire.put("/v1/kv/k?" + query, "v", "If-None-Match: *"),
-            new Wire(new TestFollower()).put("/v1/kv/k?" + query, "v"))) {
-      assertThat(response.header("Ignored-Parameters")).isEqualTo(ignored);
+  void responseToAReadNamesIgnoredParameters(String query, String ignored) {
+    for (Wire node : List.of(wire, new Wire(new TestFollower()))) {
+      assertThat(node.call("GET", "/v1/kv/k?" + query).header("Ignored-Parameters"))
+          .isEqualTo(ignored);
     }
   }
 
   @Test
-  void timeToLiveInTheQueryOfABatchIsReportedAsIgnored() {
-    ReceivedResponse written = wire.callWithBody("POST", "/v1/batch?w=1&ttl=30s", BATCH);
-    assertThat(written.status()).isEqualTo(200);
-    assertThat(written.header("Ignored-Parameters")).isEqualTo("ttl");
-  }
-
-  @Test
   void longListOfIgnoredParametersIsShortened() {
-    ReceivedResponse written = wire.put("/v1/kv/k?" + "abcdefgh=1&".repeat(500), "v");
-    assertThat(written.header("Ignored-Parameters")).hasSizeLessThan(250).endsWith(", ...");
-  }
-
-  @Test
-  void responseToAReadNamesIgnoredParameters() {
-    wire.put("/v1/kv/k", "v");
-    assertThat(wire.call("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEqualTo("x");
+    ReceivedResponse read = wire.call("GET", "/v1/kv/k?" + "abcdefgh=1&".repeat(500));
+    assertThat(read.header("Ignored-Parameters")).hasSizeLessThan(250).endsWith(", ...");
   }
 }

@@ -189,11 +189,11 @@ final class FramingTest {
 
   @Test
   void lineEndsDoNotCountTowardsTheLimitsOfAHead() {
-    String line = "PUT /v1/kv/k?" + "x".repeat((8 << 10) - 22) + " HTTP/1.1\r\n";
+    String line = "PUT /v1/kv/k?" + "&".repeat((8 << 10) - 22) + " HTTP/1.1\r\n";
     String fields = "Host: a\r\nContent-Length: 1\r\nX: " + "x".repeat((16 << 10) - 27) + "\r\n";
     wire.send(line + fields + "\r\nv");
     assertThat(wire.response().status()).isEqualTo(200);
-    wire.send(line.replace("?x", "?xx") + fields + "\r\nv");
+    wire.send(line.replace("?", "?&") + fields + "\r\nv");
     wire.response().assertNotApplied(414);
     Wire other = wire.another();
     other.send(line + fields.replace(": x", ": xx") + "\r\nv");

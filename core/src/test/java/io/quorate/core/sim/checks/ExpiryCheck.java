@@ -9,6 +9,7 @@ import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +55,24 @@ public final class ExpiryCheck {
       }
       boolean expires = write.expiresAtMillis != 0;
       if (expires != change.ttlMillis() > 0
-          || write.graceMillis != change.graceMillis()
+          || write.graceMillis != expectedGrace(ledger, change, write)
           || (expires && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
         throw new InvariantViolation(
             Invariant.EXPIRY, write + " at " + ledger.millis() + ", ttl " + change.ttlMillis());
       }
       write.expectedExpiryMillis = expires ? nowMillis() + change.ttlMillis() : 0;
     }
+  }
+
+  /** A renewal that names no grace period keeps the current one. */
+  private long expectedGrace(Ledger ledger, Change change, ClientWrite write) {
+    ClientWrite before = newest(ledger, write.key);
+    if (change.ttlMillis() == 0 || change.graceMillis() != 0 || before == null) {
+      return Math.max(0, change.graceMillis());
+    }
+    boolean keepsValue =
+        change.condition().match() != null && Arrays.equals(before.value, write.value);
+    return keepsValue || oracle.leases.hasKeys(ledger, change.key()) ? before.graceMillis : 0;
   }
 
   private void requireKept(Ledger ledger, ClientWrite write) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,13 @@ final class LeaseCheck {
   /** Whether the key may be a lease or have one. */
   boolean concerns(int key) {
     return key < keys();
+  }
+
+  /** Whether a key is attached to this lease in the newest state. */
+  boolean hasKeys(Ledger ledger, Key lease) {
+    return IntStream.range(0, keys())
+        .mapToObj(newest(ledger))
+        .anyMatch(value -> value != null && lease.equals(value.lease));
   }
 
   private IntFunction<@Nullable ClientWrite> newest(Ledger ledger) {

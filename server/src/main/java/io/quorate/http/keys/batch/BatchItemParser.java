@@ -11,6 +11,7 @@ import io.quorate.core.kv.Operation;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.keys.condition.Conditions;
 import io.quorate.http.keys.write.GraceParameter;
+import io.quorate.http.keys.write.KeptLifetime;
 import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.text.JsonStringDecoder;
 import io.quorate.http.text.Parameters;
@@ -94,7 +95,7 @@ final class BatchItemParser {
     Operation operation =
         switch (validated) {
           case PUT, DELETE -> Operation.Basic.WRITE;
-          case ADD -> new Operation.Add(amount.orElse(0), ttlIfNewMillis);
+          case ADD -> new Operation.Add(amount.orElse(0), ttlOfNewCounter());
           case GET -> Operation.Basic.GET;
           case CHECK -> Operation.Basic.CHECK;
         };
@@ -107,6 +108,12 @@ final class BatchItemParser {
         lease,
         operation,
         graceMillis);
+  }
+
+  private long ttlOfNewCounter() {
+    return ttlMillis == Change.KEEP_TTL && ttlIfNewMillis == 0
+        ? KeptLifetime.NEVER_NEW
+        : ttlIfNewMillis;
   }
 
   /** Returns the item's op, or any op after an error. */

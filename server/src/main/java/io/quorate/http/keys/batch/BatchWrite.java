@@ -7,13 +7,14 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.SampledExchange;
+import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WaitingRequest;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
-import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
@@ -96,9 +97,11 @@ public final class BatchWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
-    if (exchange.query().has(QueryParameter.LEASE)) {
-      errors.badRequest("in a batch, lease is a field of each item");
-    }
+    UnusedOptions.refuse(
+        exchange,
+        RouteParameters.BATCH,
+        "in a batch, a lifetime or condition is a field of each item",
+        errors);
     UnsupportedConditions.refuseAll(
         exchange, "in a batch, use if_match, if_none_match and if_value of the items", errors);
     return WriteOptions.of(exchange, leader, errors);

@@ -5,11 +5,12 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.SampledExchange;
+import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.write.WriteOptions;
 import io.quorate.http.keys.write.WriteResponder;
-import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
@@ -61,11 +62,11 @@ public final class ListWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
-    for (QueryParameter name : List.of(QueryParameter.LEASE, QueryParameter.WAIT)) {
-      if (exchange.query().has(name)) {
-        errors.badRequest("a list of writes takes no " + name + "; use a single write or a batch");
-      }
-    }
+    UnusedOptions.refuse(
+        exchange,
+        RouteParameters.WRITE_LIST,
+        "a ttl is a field of each item, and a lease, condition or wait needs a single write or a batch",
+        errors);
     UnsupportedConditions.refuseAll(exchange, "use a single write or a batch", errors);
     return WriteOptions.of(exchange, leader, errors);
   }

@@ -18,6 +18,8 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.RouteParameters;
+import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.list.KeyListRequest;
 import io.quorate.http.keys.list.LeaderKeyList;
@@ -82,6 +84,11 @@ public final class PrefixDelete implements Action {
     if (exchange.query().has(QueryParameter.LEASE)) {
       errors.badRequest("a delete by prefix takes no lease; to delete its keys, delete the lease");
     }
+    UnusedOptions.refuse(
+        exchange,
+        RouteParameters.DELETE_PREFIX,
+        "to delete only some of the keys, list them and use a batch",
+        errors);
     UnsupportedConditions.refuseAll(
         exchange, "use If-Match on a single key, or if_match in the items of a batch", errors);
     if (errors.any()) {

@@ -4,23 +4,22 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.RouteParameters;
+import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.text.PercentEncoding;
-import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Refuses a write that has a condition which its route does not evaluate: a misspelled one, one of
- * another store, or any on a route without conditions. Such a write would be applied
- * unconditionally. The same pass over the query finds {@link NarrowingParameters}.
+ * Refuses a write with a header for a condition that its route does not evaluate: a misspelled one,
+ * one of another store, or any on a route without conditions. Such a write would be applied
+ * unconditionally. {@link UnusedOptions} checks the query.
  */
 public final class UnsupportedConditions {
 
-  /** Names that are conditions as headers and as parameters. */
+  /** Names of conditions. */
   private static final String NAMES =
       "(?:only[-_]?)?if(?:[^a-z].*|(?:none?|not?|un)?[-_]?"
           + "(?:match|exist|absent|present|missing|modified|changed|version|rev|etag|value|d?eq|d?ne"
@@ -33,15 +32,6 @@ public final class UnsupportedConditions {
   private static final Pattern HEADER =
       Pattern.compile("(?:x-(?:[a-z]+-)?)?(?:" + NAMES + ")", Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern PARAMETER =
-      Pattern.compile(
-          NAMES
-              + "|nx|xx|absent|create|index|setnx|etag|rev|revision|version|acquire|release|expect|expected"
-              + "|(?:none[-_]?)?match|(?:pre)?condition|(?:must[-_]?)?(?:not[-_]?)?exists?"
-              + "|(?:create|update)[-_]?only|(?:mod|modify)[-_]?(?:index|revision)"
-              + "|(?:no[-_]?)?overwrite|cas[^a-z].*",
-          Pattern.CASE_INSENSITIVE);
-
   /** How to write a condition on one key. */
   static final String KEY_REMEDY =
       "use If-Match: \"1.42\" or if_match=1.42 with the key's ETag, and If-None-Match: * or"
@@ -49,11 +39,16 @@ public final class UnsupportedConditions {
 
   private UnsupportedConditions() {}
 
-  /** Wraps the action of an administrative write, which takes no condition. */
+  /**
+   * Wraps the action of an administrative write, which takes no condition and only its own
+   * parameters.
+   */
   public static Action refusedBefore(Action action) {
     return exchange -> {
       ValidationErrors errors = new ValidationErrors();
       refuseAll(exchange, "If-Match and If-None-Match apply only to keys", errors);
+      RouteParameters route = RouteParameters.of(exchange.method(), exchange.target().path());
+      UnusedOptions.refuse(exchange, route, "", errors);
       if (errors.any()) {
         exchange.refuse(errors);
       } else {
@@ -62,30 +57,14 @@ public final class UnsupportedConditions {
     };
   }
 
-  /** Refuses every condition in the query or the headers. */
+  /** Refuses every condition in the headers. */
   public static void refuseAll(Exchange exchange, String remedy, ValidationErrors errors) {
-    checkQuery(exchange, RouteParameters.BATCH.names(), remedy, errors);
     checkHeaders(exchange, false, remedy, errors);
   }
 
   /** Refuses the conditions that {@link Conditions} does not parse. */
   static void refuseOthers(Exchange exchange, ValidationErrors errors) {
-    checkQuery(exchange, RouteParameters.PUT_KEY.names(), KEY_REMEDY, errors);
     checkHeaders(exchange, true, KEY_REMEDY, errors);
-  }
-
-  private static void checkQuery(
-      Exchange exchange, List<String> accepted, String remedy, ValidationErrors errors) {
-    Query query = exchange.query();
-    for (String encoded : query.namesExcept(accepted)) {
-      String name = PercentEncoding.text(encoded);
-      boolean unconditional =
-          name.equalsIgnoreCase("overwrite") && query.encodedParameter(name).matches("(?i)true|1|");
-      if (!unconditional && PARAMETER.matcher(name).matches()) {
-        refuse(name, remedy, errors);
-      }
-      NarrowingParameters.check(exchange, name, errors);
-    }
   }
 
   private static void checkHeaders(

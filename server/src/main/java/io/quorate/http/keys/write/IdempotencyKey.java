@@ -219,8 +219,9 @@ public final class IdempotencyKey {
     return change.kind() == Operation.Kind.ADD ? change.add().amount() : 0;
   }
 
+  /** {@link KeptLifetime#NEVER_NEW} is an implied condition, which is no part of a digest. */
   private static long ttlIfNewMillis(Change change) {
-    return change.kind() == Operation.Kind.ADD ? change.add().ttlIfNewMillis() : 0;
+    return change.kind() == Operation.Kind.ADD ? Math.max(0, change.add().ttlIfNewMillis()) : 0;
   }
 
   private static void add(MessageDigest digest, byte[] bytes) {

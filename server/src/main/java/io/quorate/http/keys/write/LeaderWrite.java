@@ -3,6 +3,7 @@ package io.quorate.http.keys.write;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
@@ -12,6 +13,8 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.RouteParameters;
+import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.Conditions;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
@@ -33,7 +36,7 @@ public final class LeaderWrite implements Action {
       @Nullable Key lease,
       WriteOptions options) {}
 
-  /** Other stores delete a whole folder with these. Ignoring them would leave its keys in place. */
+  /** Other stores delete a whole folder with these, so their refusal names the right request. */
   private static final List<String> RECURSION_PARAMETERS = List.of("recurse", "recursive");
 
   private final LeaderReplica leader;
@@ -99,7 +102,10 @@ public final class LeaderWrite implements Action {
 
   private WriteResponder.ResponseFormat formatOf(WriteHead head) {
     boolean weak = head.condition().matchIsWeak();
-    if (head.graceMillis() != 0) {
+    if (head.ttlMillis() == Change.KEEP_TTL && head.condition().isNone()) {
+      return defaultFormat.replacing(Refusal.Kind.CONDITION_UNMET, KeptLifetime::nothingToKeep);
+    }
+    if (head.graceMillis() > 0) {
       return WriteResponses.ofKey(leader.store(), weak, head.graceMillis());
     }
     return weak ? weakTagFormat : defaultFormat;
@@ -135,7 +141,15 @@ public final class LeaderWrite implements Action {
           "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
     }
     GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
+    UnusedOptions.refuse(exchange, routeOf(exchange.method()), "", errors);
     return new WriteHead(key, condition, ttlMillis, graceMillis, lease, options);
+  }
+
+  private static RouteParameters routeOf(HttpMethod method) {
+    if (method.equals(HttpMethod.PUT)) {
+      return RouteParameters.PUT_KEY;
+    }
+    return method.equals(HttpMethod.PATCH) ? RouteParameters.RENEW_KEY : RouteParameters.DELETE_KEY;
   }
 
   private static void validateDelete(
@@ -146,7 +160,7 @@ public final class LeaderWrite implements Action {
       errors.badRequest("a delete takes no grace");
     }
     for (String name : RECURSION_PARAMETERS) {
-      if (query.hasUndeclared(name) && !query.encodedParameter(name).equalsIgnoreCase("false")) {
+      if (query.hasUndeclared(name)) {
         errors.badRequest(
             name
                 + ": this path deletes one key; to delete all keys with a prefix, send DELETE /v1/kv?prefix=");

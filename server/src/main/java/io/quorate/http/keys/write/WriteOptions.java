@@ -85,7 +85,7 @@ public record WriteOptions(
    */
   public WriteRequest request(List<Change> changes, long startNanos, Waiter waiter) {
     return new WriteRequest(
-        changes,
+        KeptLifetime.requiringKeys(changes),
         IdempotencyKey.withDigest(idempotencyKey, changes),
         required,
         skipsLog,
@@ -109,7 +109,7 @@ public record WriteOptions(
     }
     WriteRequest.Idempotency ofBatch = IdempotencyKey.withDigest(idempotencyKey, permitted);
     return new WriteRequest(
-            permitted,
+            KeptLifetime.requiringKeys(permitted),
             ofBatch == null ? null : ofBatch.ofList(items, sender.prefix()),
             required,
             skipsLog,
