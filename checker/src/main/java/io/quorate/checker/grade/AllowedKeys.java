@@ -45,9 +45,11 @@ final class AllowedKeys {
           // Docker accepts only those of the container's own namespaces.
           keep("sysctls"),
           // Limits that any machine can apply.
-          keep("read_only", "cap_drop", "tmpfs", "ulimits", "shm_size", "pids_limit"),
-          // Limits of memory, which protect the grader's machine.
-          keep("mem_limit", "mem_reservation", "mem_swappiness", "memswap_limit"),
+          keep("read_only", "cap_drop", "tmpfs", "ulimits", "shm_size"),
+          // ContainerLimits lets a service lower its limits, but not raise them.
+          keep("pids_limit", "mem_limit", "memswap_limit", "mem_swappiness"),
+          // Docker refuses a reservation above the limit.
+          drop("mem_reservation"),
           // Privileges checks what these contain.
           keep(
               "build",

@@ -155,6 +155,7 @@ public final class Deployment implements AutoCloseable {
     List<String> comments = new ArrayList<>();
     comments.add("The store is the one in " + String.join(" and ", sources) + ".");
     comments.addAll(draft.comments());
+    comments.add(ContainerLimits.NOTE);
     comments.add(
         "The target file is "
             + Corrections.PLACE

@@ -73,6 +73,7 @@ final class IsolatedFile {
       AllowedKeys.SERVICE.removeDropped(service);
       AllowedKeys.BUILD.removeDropped(service.path("build"));
       service.at("/deploy/resources").forEach(AllowedKeys.SERVICE::removeDropped);
+      ContainerLimits.of(service).applyTo(service);
       copyMounts(service.withArrayProperty("volumes"), stop);
     }
   }

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Refuses more than a container usually has. A key that is not known to be harmless counts. */
 record Privileges(Path folder) implements SourceCheck {
+  /** {@link ContainerLimits} apply to each container, so their number needs a limit, too. */
+  private static final int MAX_CONTAINERS = 32;
+
   @Override
   public void checkUnresolved(String reference) throws CommandException {
     throw refusal(reference);
@@ -17,6 +20,10 @@ record Privileges(Path folder) implements SourceCheck {
 
   /** Checks what {@code compose config} has printed, in which all paths are absolute. */
   void check(JsonNode project) throws CommandException, IOException {
+    if (project.path("services").valueStream().mapToDouble(Privileges::containers).sum()
+        > MAX_CONTAINERS) {
+      throw refusal("more than " + MAX_CONTAINERS + " containers");
+    }
     for (JsonNode service : project.path("services")) {
       checkKeys(service, AllowedKeys.SERVICE);
       for (String key : List.of("post_start", "pre_stop")) {
@@ -49,6 +56,11 @@ record Privileges(Path folder) implements SourceCheck {
         }
       }
     }
+  }
+
+  private static double containers(JsonNode service) {
+    return Math.max(
+        1, Math.max(service.path("scale").asDouble(), service.at("/deploy/replicas").asDouble()));
   }
 
   private void checkBuild(JsonNode build) throws CommandException, IOException {

@@ -155,6 +155,22 @@ final class StudentStoreIT {
     assertThat(report("ann")).contains("raise --limit");
   }
 
+  /** Without the limits, both stores would start. */
+  @Test
+  void runawayStoreIsStoppedAtItsLimit() throws Exception {
+    String asLeader = "import os, threading, time\nif os.environ['ROLE'] == 'leader':\n  ";
+    String memory = "leak = b'x' * (2200 << 20)\n";
+    String threads =
+        "for _ in range(4200): threading.Thread(target=time.sleep, args=(600,), daemon=True).start()\n";
+    student("ann", code -> asLeader + memory + code);
+    student("bob", code -> asLeader + threads + code);
+
+    assertThat(grade(directory, "ann/lab4", "bob/lab4").waitFor()).isOne();
+    assertThat(rows()).hasSize(2).allMatch(row -> row.contains("exited"));
+    assertThat(report("ann")).contains("2 GiB of memory");
+    assertThat(report("bob")).contains("start new thread");
+  }
+
   private Path student(String name, UnaryOperator<String> edit) throws IOException {
     Path folder = Files.createDirectories(directory.resolve(name).resolve("lab4"));
     Files.copy(SOURCES.resolve("docker-compose.yml"), folder.resolve("docker-compose.yml"));
