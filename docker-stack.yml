@@ -2,6 +2,7 @@
 #
 #   for machine in a b c; do docker node update --label-add quorate=yes $machine; done
 #   export QUORATE_IMAGE=registry.example/quorate:1 CLUSTER_URLS=http://a:8080,http://b:8080,http://c:8080
+#   export OPEN_PORT=8080                                  only once a firewall or security settings protect that port
 #   docker stack deploy --compose-file docker-stack.yml quorate
 #   docker node update --label-add quorate=yes d           the spare, once the three nodes run
 #
@@ -16,8 +17,8 @@ services:
     environment:
       # Not an overlay network name: a task has one only while it is healthy, but a node must be reachable earlier, to
       # catch up, and later, to transfer leadership. If DNS does not resolve the machines, list them under extra_hosts.
-      NODE_URL: "http://{{.Node.Hostname}}:8080"
-      NODE_ID: "{{.Node.Hostname}}:8080"
+      NODE_URL: "http://{{.Node.Hostname}}:${OPEN_PORT}"
+      NODE_ID: "{{.Node.Hostname}}:${OPEN_PORT}"
       # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
       CLUSTER_URLS: "${CLUSTER_URLS:?set it to the URLs of the first three machines, such as http://a:8080,http://b:8080,http://c:8080}"
       SPARE_FOR: http://quorate:8080
@@ -30,7 +31,11 @@ services:
     networks:
       clients: {aliases: [quorate]}
     ports:
-      - {target: 8080, published: 8080, mode: host}
+      # The nodes reach each other through this port, and Swarm cannot publish it on only one address. So it has no
+      # default. The message must have no hyphen, which Docker would take for the start of a default.
+      - target: 8080
+        published: "${OPEN_PORT:?anyone who reaches a machine could read and write everything; secure the nodes or limit the port with a firewall, then set OPEN_PORT=8080}"
+        mode: host
     volumes:
       - data:/var/lib/quorate
       - {type: tmpfs, target: /tmp}

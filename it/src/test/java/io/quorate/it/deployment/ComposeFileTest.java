@@ -106,6 +106,16 @@ final class ComposeFileTest {
     assertThat(read("docker/credentials")).contains("\"${FOR_BACKUP:-}\" = true");
   }
 
+  /** Docker takes a hyphen anywhere between the braces for the start of a default. */
+  @Test
+  void stackPublishesNoPortUntilTheOperatorNamesIt() throws Exception {
+    assertThat(read("docker-stack.yml").lines())
+        .filteredOn(line -> line.contains("published:"))
+        .singleElement()
+        .asString()
+        .matches(" *published: \"\\$\\{OPEN_PORT:\\?[^-}]+}\"");
+  }
+
   /** An engine's default of 10 s is less than a node may need. */
   @Test
   void nodesGetTimeToStop() throws Exception {

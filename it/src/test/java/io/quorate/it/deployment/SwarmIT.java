@@ -48,6 +48,7 @@ final class SwarmIT {
 
   private static final String PAGE = "docs/operate/deploy.md";
   private static final String NEXT_IMAGE = "quorate:next";
+  private static final String DEPLOY = "docker stack deploy -c docker-stack.yml quorate";
 
   private final History history = new History();
 
@@ -67,6 +68,8 @@ final class SwarmIT {
       List<Machine> first = all.subList(0, 3);
       try (Terminal terminal = swarm.terminal()) {
         terminal.replacing("registry.example/quorate:" + Jars.VERSION, NodeImage.name());
+        assertThat(terminal.enter("CLUSTER_URLS=http://a:8080 " + DEPLOY).printed())
+            .contains("then set OPEN_PORT");
         terminal.run(ShellBlock.of(PAGE, "stack deploy"));
         Timed.run("deployed until healthy", () -> awaitNodes(first, NodeImage.name()));
         terminal.run(ShellBlock.of(PAGE, "quorate=yes d"));
@@ -162,7 +165,7 @@ final class SwarmIT {
   }
 
   private static void deploy(Terminal terminal, String image) {
-    terminal.type("QUORATE_IMAGE=" + image + " docker stack deploy -c docker-stack.yml quorate");
+    terminal.type("QUORATE_IMAGE=" + image + " " + DEPLOY);
   }
 
   private static void update(Terminal terminal, List<Machine> all) {
