@@ -6,7 +6,7 @@
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [nodes.yaml, services.yaml, disruption-budget.yaml]
+resources: [nodes.yaml, services.yaml, disruption-budget.yaml, network-policy.yaml]
 # TLS, certificates and tokens, once the secrets named in closed/nodes.yaml exist:
 # components: [closed]
 images:

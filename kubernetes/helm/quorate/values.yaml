@@ -40,6 +40,7 @@ persistence:
   storageClass: ""
 
 service:
+  # NodePort and LoadBalancer need a secured release, or an ipBlock in networkPolicy.from.
   type: ClusterIP
   annotations: {}
 
@@ -85,7 +86,9 @@ security:
   # More lines for the generated AUTH_FILE, as quorate token prints them. They hold hashes, not tokens.
   clients: []
 
+# A release always has this policy, unless it is secured with security.tls=required.
 networkPolicy:
+  # Gives such a secured release the policy, too.
   enabled: false
   # Who may connect besides the release's own pods, as NetworkPolicy peers. Include Prometheus. Default: the namespace.
   from:

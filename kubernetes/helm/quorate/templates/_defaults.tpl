@@ -13,7 +13,7 @@ This puts back those that the templates need. Each template begins with it, beca
   "spread" (dict "machines" "required" "zones" "preferred")
   "podDisruptionBudget" (dict "maxUnavailable" 1)
   "security" (dict "enabled" false "tls" "required")
-  "networkPolicy" (dict "enabled" false)
+  "networkPolicy" (dict "enabled" false "from" (list (dict "podSelector" dict)))
   "podMonitor" (dict "enabled" false)
   "backup" (dict "enabled" false)
   "restore" (dict "enabled" false) -}}

@@ -28,6 +28,7 @@ final class ChartIT {
       "backup.enabled=true,continuousBackup.enabled=true,restore.enabled=true,networkPolicy.enabled=true,podMonitor.enabled=true";
   private static final String EXISTING_SECRETS =
       "security.enabled=true,security.existingCertificateSecret=quorate-certificate,security.existingTokenSecret=quorate-clients";
+  private static final String PEERS = "NetworkPolicy/quorate/spec/ingress/0/from/";
 
   @BeforeAll
   static void needsHelm() {
@@ -51,7 +52,11 @@ final class ChartIT {
   void plainManifestsAgreeWithTheChart(boolean secured) throws IOException {
     Map<String, String> plain = new TreeMap<>();
     for (String file :
-        List.of("nodes", "services", "disruption-budget", secured ? "closed/nodes" : "nodes")) {
+        List.of(
+            "nodes",
+            "services",
+            "disruption-budget",
+            secured ? "closed/nodes" : "network-policy")) {
       plain.putAll(fields(Files.readString(Path.of("..", "kubernetes", file + ".yaml"))));
     }
     Map<String, String> chart = render("quorate", secured ? EXISTING_SECRETS : "replicaCount=3");
@@ -60,10 +65,67 @@ final class ChartIT {
     String chartOnly =
         "(Job|Pod|ConfigMap)/.*|.*/(instance|managed-by|chart|namespace|quorate.io/tls)|.*/env/(ADVERTISE_URL|ZONE|QUORATE_TOKEN_FILE)/.*";
     chart.keySet().removeIf(path -> path.matches(chartOnly));
+    // The chart's first two peers are its own pods, which the namespace includes.
+    chart.keySet().removeIf(path -> path.matches(PEERS + "[01]/.*"));
+    if (!secured) {
+      chart.put(PEERS + "0/podSelector", chart.remove(PEERS + "2/podSelector"));
+    }
     chart.replaceAll(
         (path, value) ->
             value.replace("quorate:" + System.getProperty("quorate.version"), "quorate"));
     assertThat(chart).containsExactlyEntriesOf(plain);
+  }
+
+  /** With --reuse-values, an upgrade keeps networkPolicy.enabled=false, which nobody has chosen. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "replicaCount=3",
+        "networkPolicy.enabled=false",
+        "service.type=null",
+        "security.enabled=true,security.tls=optional",
+        "security.enabled=true,networkPolicy.enabled=true"
+      })
+  void policyAdmitsOnlyTheNamespace(String values) {
+    Map<String, String> chart = render("quorate", values);
+    assertThat(chart).containsEntry(PEERS + "2/podSelector", "{}");
+    assertThat(chart.keySet())
+        .filteredOn(path -> path.startsWith(PEERS))
+        .allMatch(path -> path.matches(PEERS + "[012]/podSelector.*"));
+  }
+
+  @Test
+  void securedReleaseIsReachableFromAnywhere() {
+    assertThat(render("quorate", "security.enabled=true,service.type=LoadBalancer").keySet())
+        .contains("Service/quorate/spec/type")
+        .noneMatch(path -> path.startsWith("NetworkPolicy/"));
+  }
+
+  @Test
+  void unsecuredServiceIsPublishedToTheNamedAddresses() {
+    assertThat(
+            render(
+                "quorate", "service.type=NodePort,networkPolicy.from[0].ipBlock.cidr=10.0.0.0/8"))
+        .containsEntry("Service/quorate/spec/type", "NodePort")
+        .containsEntry(PEERS + "2/ipBlock/cidr", "10.0.0.0/8");
+  }
+
+  @Test
+  void policyAdmitsEveryPodOfTheReleaseWhateverThePeers() {
+    Map<String, String> chart = render("quorate", OPTIONS + ",networkPolicy.from=null");
+    String name = "app.kubernetes.io/name";
+    List<String> admitted =
+        List.of(
+            chart.get(PEERS + "0/podSelector/matchLabels/" + name),
+            chart.get(PEERS + "1/podSelector/matchLabels/" + name));
+    chart
+        .keySet()
+        .removeIf(path -> !path.matches("(Pod/[^/]+|.*/template)/metadata/labels/" + name));
+
+    assertThat(chart.keySet())
+        .map(path -> path.split("/", 2)[0])
+        .contains("StatefulSet", "Job", "CronJob", "Deployment", "Pod");
+    assertThat(chart.values()).isSubsetOf(admitted);
   }
 
   @Test
@@ -119,6 +181,8 @@ final class ChartIT {
     "'security.enabled=true,security.allowUnsecured=true', set it to false",
     "env.UNSECURED_START=allow, the chart manages",
     "restore.file=backup, set all three",
+    "service.type=LoadBalancer, as an ipBlock",
+    "'service.type=NodePort,security.enabled=true,security.tls=optional', as an ipBlock",
     "backup.keep=0, keep",
     "continuousBackup.keepFor=7, keepFor",
     "'continuousBackup.enabled=true,continuousBackup.size=null', --reset-then-reuse-values"
@@ -183,7 +247,7 @@ final class ChartIT {
   void continuousBackupReachesASecuredClusterAndIsNotTakenForANode() {
     Map<String, String> chart = render("quorate", EXISTING_SECRETS + "," + OPTIONS);
     String pod = "Deployment/quorate-continuous/spec/template/";
-    String admitted = "NetworkPolicy/quorate/spec/ingress/0/from/1/podSelector/matchLabels/";
+    String admitted = PEERS + "1/podSelector/matchLabels/";
 
     for (String label : List.of("app.kubernetes.io/name", "app.kubernetes.io/instance")) {
       assertThat(chart.get(pod + "metadata/labels/" + label))
@@ -302,7 +366,10 @@ final class ChartIT {
   }
 
   private static void flatten(String path, JsonNode node, Map<String, String> fields) {
-    if (node.isObject()) {
+    // An empty selector selects everything, so it differs from none.
+    if (node.isObject() && node.isEmpty() && path.endsWith("Selector")) {
+      fields.put(path, "{}");
+    } else if (node.isObject()) {
       node.properties()
           .forEach(field -> flatten(path + "/" + field.getKey(), field.getValue(), fields));
     } else if (node.isArray()) {

@@ -1,6 +1,7 @@
 package io.quorate.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
@@ -163,6 +164,56 @@ final class HelmIT {
       reinstall.command().add("--install");
       assertThat(refusal(reinstall)).contains("would be served unauthenticated");
     }
+  }
+
+  @Test
+  void unsecuredClusterAdmitsAnotherNamespaceOnlyOnceItIsNamed(@TempDir Path files)
+      throws IOException {
+    try (Kubernetes kubernetes = new Kubernetes();
+        Kubernetes other = new Kubernetes()) {
+      HelmRelease release = new HelmRelease(kubernetes, "quorate");
+      release.install("replicaCount=3", "--wait");
+      release.assertConverged();
+      startClient(other, files);
+      String url = "http://quorate." + kubernetes.namespace() + ".svc:8080";
+      ProcessBuilder put =
+          other.command("exec", "client", "--", "quorate", "put", "key", "value", "--url", url);
+      assertThat(Command.succeeds(put)).isFalse();
+
+      release.upgrade(HelmRelease.admitting(other.namespace()));
+      Eventually.asserted(Kubernetes.WAIT_LIMIT, () -> assertThat(Command.succeeds(put)).isTrue());
+      release.assertConverged();
+    }
+  }
+
+  /** Starts the pod "client", or skips the test if a policy cannot cut that pod off from DNS. */
+  private static void startClient(Kubernetes home, Path files) throws IOException {
+    Path policy =
+        Files.writeString(
+            files.resolve("policy.yaml"),
+            """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: no-egress}
+            spec: {podSelector: {}, policyTypes: [Egress]}
+            """);
+    home.run("create", "--filename=" + policy);
+    home.await("serviceaccount/default", ".metadata.name", "default");
+    home.run(
+        "run",
+        "client",
+        "--image=" + Kubernetes.IMAGE,
+        "--image-pull-policy=IfNotPresent",
+        "--command",
+        "--",
+        "sleep",
+        "infinity");
+    home.await("pod/client", ".status.phase", "Running");
+    ProcessBuilder lookup =
+        home.command("exec", "client", "--", "getent", "hosts", "kubernetes.default.svc");
+    assumeFalse(Command.succeeds(lookup), "the network plugin enforces no policies");
+    home.run("delete", "--filename=" + policy);
+    Eventually.asserted(Kubernetes.WAIT_LIMIT, () -> assertThat(Command.succeeds(lookup)).isTrue());
   }
 
   @Test

@@ -32,6 +32,12 @@ record HelmRelease(Kubernetes kubernetes, String name) {
     assumeTrue(Command.succeeds(new ProcessBuilder("helm", "version")), "helm is not installed");
   }
 
+  /** The value with which the network policy admits only the release and this namespace. */
+  static String admitting(String namespace) {
+    return "networkPolicy.from[0].namespaceSelector.matchLabels.kubernetes\\.io/metadata\\.name="
+        + namespace;
+  }
+
   void install(String values, String... flags) {
     List<String> arguments = new ArrayList<>(List.of("install", name, CHART, "--set=" + values));
     arguments.addAll(ON_ONE_MACHINE);

@@ -22,7 +22,7 @@ final class ManifestsIT {
   private static final String RELEASED_IMAGE =
       System.getProperty("quorate.image.released", "quorate:1.0");
 
-  /** Sets the image, and fits the pods on one machine. */
+  /** Sets the image, fits the pods on one machine, and admits the writer's namespace. */
   private static final String OVERLAY =
       """
       resources: [BASE]
@@ -32,6 +32,9 @@ final class ManifestsIT {
             - {op: remove, path: /spec/template/spec/affinity}
             - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 100m}
             - {op: replace, path: /spec/template/spec/containers/0/image, value: "IMAGE"}
+        - target: {kind: NetworkPolicy}
+          patch: |
+            - {op: add, path: /spec/ingress/0/from/-, value: {namespaceSelector: {}}}
       """;
 
   @BeforeAll
@@ -65,7 +68,7 @@ final class ManifestsIT {
           "moved to the chart",
           () -> {
             kubernetes.run("delete", "--kustomize", current, "--cascade=foreground");
-            release.install("replicaCount=3", "--wait");
+            release.install(HelmRelease.admitting(writer.namespace()), "--wait");
           });
       WriterPod.assertStored(writer.stop(), kubernetes, release.pod(0));
       release.assertConverged();

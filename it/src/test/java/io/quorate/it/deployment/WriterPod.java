@@ -88,6 +88,10 @@ final class WriterPod implements AutoCloseable {
     home.await("pod/writer", ".status.phase", "Running");
   }
 
+  String namespace() {
+    return home.namespace();
+  }
+
   boolean resolves(String host) {
     return Command.succeeds(home.command("exec", "writer", "--", "getent", "hosts", host));
   }
