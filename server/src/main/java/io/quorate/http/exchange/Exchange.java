@@ -395,6 +395,11 @@ public sealed class Exchange permits SampledExchange {
     return connection.hasPendingWriteBefore(this);
   }
 
+  /** Whether a follower has forwarded the request to this node. */
+  public boolean isForwarded() {
+    return forwardedFor != null;
+  }
+
   /** Returns the bytes of earlier responses that the client has yet to read. */
   public long unreadBytesBefore() {
     return connection.unreadBytesBefore(this);

@@ -122,11 +122,22 @@ public final class NodeLoad {
         || exchange.isWrite()
         || exchange.isHead()
         || !exchange.isKeyValueRequest()
-        || !(responses.isShort() || responseBuffers.isShort())) {
+        || hasCapacityFor(exchange)) {
       return response;
     }
     response.release();
     return exchange.refusal(largeResponsesFull());
+  }
+
+  /**
+   * Forwarded reads get half of the limit. Otherwise a burst at one follower could fill it, and get
+   * the writes of all nodes' clients refused.
+   */
+  private boolean hasCapacityFor(Exchange read) {
+    if (responses.isShort() || responseBuffers.isShort()) {
+      return false;
+    }
+    return !read.isForwarded() || responses.usedBytes() < maxResponseBytes / 2;
   }
 
   public static Problem largeResponsesFull() {

@@ -82,6 +82,25 @@ final class NodeLoadTest {
     assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(200);
   }
 
+  @Test
+  void largeForwardedReadsLeaveHalfOfTheLimitToOtherRequests() {
+    Wire direct =
+        new Wire(leader, HttpOptions.DEFAULT.with(Load.DEFAULT.withMaxResponseBytes(50_000)));
+    direct.put("/v1/kv/k", "v".repeat(30_000));
+    String forwarded =
+        Wire.request("GET", "/v1/kv/k", "", "Via: 1.1 quorate", "Quorate-Forwarded: 1");
+    leader.holding();
+    Wire follower = direct.another();
+    follower.send(Wire.request("PUT", "/v1/kv/a", "v") + forwarded);
+    follower.send(forwarded);
+
+    assertThat(direct.call("GET", "/v1/kv/k").status()).isEqualTo(200);
+    leader.deliver(0, 2);
+    assertThat(follower.responses())
+        .extracting(ReceivedResponse::status)
+        .containsExactly(200, 200, 503);
+  }
+
   private static void assertRefused(ReceivedResponse refusal, int status) {
     refusal.assertNotApplied(status);
     assertThat(refusal.header("Retry-After")).isEqualTo("1");
