@@ -89,6 +89,8 @@ public sealed class Exchange permits SampledExchange {
 
   private int operations = 1;
 
+  private boolean readOnlyBatch;
+
   /** Null until the response is set. */
   private @Nullable Response response;
 
@@ -229,6 +231,15 @@ public sealed class Exchange permits SampledExchange {
   /** Whether the request modifies state, so that an error response must state its outcome. */
   public boolean isWrite() {
     return !isHead() && !method.equals(HttpMethod.GET);
+  }
+
+  /** Records that this batch changes nothing, so a refusal may replace its response. */
+  public void markReadOnlyBatch() {
+    readOnlyBatch = true;
+  }
+
+  public boolean isReadOnlyBatch() {
+    return readOnlyBatch;
   }
 
   /** Whether this renews or deletes one key, which a lock's holder does however short memory is. */

@@ -119,7 +119,7 @@ public final class NodeLoad {
   Response limit(Exchange exchange, Response response) {
     long bytes = response.retainedBytes();
     if (bytes <= SMALL_RESPONSE_BYTES
-        || exchange.isWrite()
+        || (exchange.isWrite() && !exchange.isReadOnlyBatch())
         || exchange.isHead()
         || !exchange.isKeyValueRequest()
         || hasCapacityFor(exchange)) {

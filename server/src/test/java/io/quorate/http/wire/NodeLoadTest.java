@@ -8,6 +8,8 @@ import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.HttpOptions.Load;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What all connections of a node may hold together. */
 final class NodeLoadTest {
@@ -82,13 +84,17 @@ final class NodeLoadTest {
     assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(200);
   }
 
-  @Test
-  void largeForwardedReadsLeaveHalfOfTheLimitToOtherRequests() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"GET | /v1/kv/k | ''", "POST | /v1/batch | [{\"op\":\"get\",\"key\":\"k\"}]"})
+  void largeForwardedReadsLeaveHalfOfTheLimitToOtherRequests(
+      String method, String target, String body) {
     Wire direct =
         new Wire(leader, HttpOptions.DEFAULT.with(Load.DEFAULT.withMaxResponseBytes(50_000)));
     direct.put("/v1/kv/k", "v".repeat(30_000));
     String forwarded =
-        Wire.request("GET", "/v1/kv/k", "", "Via: 1.1 quorate", "Quorate-Forwarded: 1");
+        Wire.request(method, target, body, "Via: 1.1 quorate", "Quorate-Forwarded: 1");
     leader.holding();
     Wire follower = direct.another();
     follower.send(Wire.request("PUT", "/v1/kv/a", "v") + forwarded);

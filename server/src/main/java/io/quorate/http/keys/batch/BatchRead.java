@@ -18,6 +18,7 @@ record BatchRead(
     Exchange exchange, LeaderReplica leader, List<Change> changes, BatchResponses responses) {
 
   void start() {
+    exchange.markReadOnlyBatch();
     if (leader.isBetweenLeaders()) {
       LeaderRead.whenServing(exchange, leader, heapBytes(), () -> read(LeaderRead.NO_CUTOFF));
     } else {
