@@ -62,10 +62,14 @@ final class DefaultsIT {
     start(
         Jars.SERVER,
         Map.of(
-            "ROLE", "leader",
-            "PORT", Integer.toString(port),
-            "FOLLOWER_URLS", url(port + 1),
-            "DATA_DIR", "none"));
+            "ROLE",
+            "leader",
+            "PORT",
+            Integer.toString(port),
+            "FOLLOWER_URLS",
+            url(port + 1),
+            "DATA_DIR",
+            "none"));
     start(Jars.SERVER, Map.of("PORT", Integer.toString(port + 1)));
 
     Eventually.asserted(

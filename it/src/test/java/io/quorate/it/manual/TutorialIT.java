@@ -37,10 +37,20 @@ final class TutorialIT {
         }
       }
 
+      assertLocalReadShowsAFollowerThatLags(terminal);
+
       first.close();
       workstation.startCluster(cluster, 6);
       assertShows(terminal.run(javaClient), shownFor(javaClient, terminal));
     }
+  }
+
+  private static void assertLocalReadShowsAFollowerThatLags(Terminal terminal) {
+    String leader = terminal.adapted("http://127.0.0.1:8080");
+    String delay = "'{\"min_delay_ms\":30000,\"max_delay_ms\":30000}'";
+    terminal.type("curl -fsS -X PATCH -d " + delay + " " + leader + "/v1/config");
+    terminal.type("curl -fsS -X PUT -d newer '" + leader + "/v1/kv/greeting?w=0'");
+    assertThat(terminal.run(ShellBlock.of(PAGE, "consistency=local")).strip()).isEqualTo("next");
   }
 
   private static boolean changesNothing(ShellBlock block) {

@@ -65,7 +65,7 @@ final class PlayClients implements AutoCloseable {
         String key = key(current, random.nextInt(KEYS));
         int draw = random.nextInt(10);
         if (recheckKey != null) {
-          if (!read(current, node, recheckKey, Kind.CONFIRMED_READ)) {
+          if (!read(client, current, node, recheckKey, Kind.CONFIRMED_READ)) {
             current.readLater(recheckKey);
           }
         } else if (draw < 1) {
@@ -75,7 +75,7 @@ final class PlayClients implements AutoCloseable {
         } else if (draw < 5) {
           write(current, node, key);
         } else {
-          read(current, node, key, draw < 8 ? Kind.CONFIRMED_READ : Kind.LOCAL_READ);
+          read(client, current, node, key, draw < 8 ? Kind.CONFIRMED_READ : Kind.LOCAL_READ);
         }
       }
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -103,7 +103,7 @@ final class PlayClients implements AutoCloseable {
   }
 
   /** Returns whether the read succeeded, with a value or with 404. */
-  private boolean read(Round current, NodeUrl node, String key, Kind kind) {
+  static boolean read(HttpClient client, Round current, NodeUrl node, String key, Kind kind) {
     Round.Invocation invocation = current.begin(node.authority(), key, kind, null);
     String consistency = kind == Kind.LOCAL_READ ? "local" : "confirmed&timeout=2s";
     Response response =
@@ -149,7 +149,7 @@ final class PlayClients implements AutoCloseable {
       nodes.add(0, lastResponsiveNode);
     }
     for (NodeUrl node : nodes) {
-      if (read(ended, node, key, Kind.CONFIRMED_READ)) {
+      if (read(client, ended, node, key, Kind.CONFIRMED_READ)) {
         lastResponsiveNode = node;
         return true;
       }
