@@ -40,8 +40,7 @@ final class MembersIT {
 
   @Test
   void clusterServesWhileAllItsFollowersAreReplacedAndThenElectsOneOfTheNew() {
-    // Otherwise the removed nodes would forward requests for two minutes.
-    ClusterPlan plan = planWithLongTimeouts(2).everywhere("FOLLOWER_WRITES", "redirect");
+    ClusterPlan plan = redirectingPlan(2);
     Cluster old = nodes.processes(plan);
     NodeHandle leader = old.leader();
     NodeHandle added = nodes.joiningNode(plan);
@@ -85,6 +84,11 @@ final class MembersIT {
     assertThat(byAll.acknowledged()).isEqualTo(2);
     HistoryAssertions.assertConvergedAndConsistent(current, history);
     old.followers().forEach(MembersIT::awaitRemoved);
+  }
+
+  /** Otherwise a removed node would forward requests for two minutes. */
+  private static ClusterPlan redirectingPlan(int followers) {
+    return planWithLongTimeouts(followers).everywhere("FOLLOWER_WRITES", "redirect");
   }
 
   /** Waits until the node reports that it was removed, and asserts that it serves nothing. */
@@ -182,7 +186,7 @@ final class MembersIT {
   @Test
   @Tag("soak")
   void removedNodesStayOutsideAfterARestartAndDisturbNobody() {
-    Cluster cluster = nodes.processes(planWithLongTimeouts(3));
+    Cluster cluster = nodes.processes(redirectingPlan(3));
     NodeHandle leader = cluster.leader();
     NodeHandle notified = cluster.follower(1);
     NodeHandle offline = cluster.follower(2);
