@@ -180,6 +180,29 @@ def lock_is_taken_over_before_its_release(s: Stage) -> None:
 
 
 @scenario
+def task_loses_its_lock(s: Stage) -> None:
+    """A task ends normally after its lock has expired, and its call fails."""
+    task = s.client().with_lock("lock", TTL_MS, unaware=True).opened()
+    task.reports(True)
+    outage = s.a.on(is_write, lose_request, ALWAYS)
+    s.wait_for(lambda: not s.store.get("lock"), "the lock expires")
+    outage.end()
+    task.finish()
+    expect_equal(task.outcome().get("error"), "lock_lost")
+
+
+@scenario
+def task_loses_its_lock_after_the_last_renewal(s: Stage) -> None:
+    """Only the release finds that the lock was taken over, and the call still fails."""
+    task = s.client().with_lock("lock", LONG_TTL_MS, unaware=True).opened()
+    task.reports(True)
+    s.store.put("lock", "rival")
+    task.finish()
+    expect_equal(task.outcome().get("error"), "lock_lost")
+    expect_equal(s.store.get("lock"), "rival")
+
+
+@scenario
 def lock_is_renewed_during_a_fenced_write(s: Stage) -> None:
     """A new revision of the holder's own key does not fail the write."""
     lock = s.client().lock("lock", LONG_TTL_MS).opened()

@@ -77,16 +77,19 @@ class Task:
         closes_client: bool = False,
         awaits_close: bool = False,
         writes: str | None = None,
+        unaware: bool = False,
     ) -> None:
         self.lock: Any = None
         self.aborted = threading.Event()
         self.finished = threading.Event()
         self.block_ended = threading.Event()
+        self.failure: Message = {}  # what the block has raised
         self._client = client
         self._handle = handle
         self._linger = linger
         self._closes_client = closes_client or awaits_close
         self._writes = writes
+        self._unaware = unaware
 
     def run(self, lock: quorate.Lock) -> None:
         self.lock = lock
@@ -96,8 +99,11 @@ class Task:
         while self._writes:
             lock.write(quorate.Op.put(self._writes, "v"))
             time.sleep(WRITE_PAUSE_SECONDS)
-        while not lock.wait_ended(POLL_SECONDS) and not self.aborted.is_set():
-            pass
+        if self._unaware:
+            self.finished.wait()
+        else:
+            while not lock.wait_ended(POLL_SECONDS) and not self.aborted.is_set():
+                pass
         if self._linger:
             self._notify(stopping=True)
             self.finished.wait()
@@ -113,24 +119,34 @@ class Task:
         with suppress(asyncio.CancelledError):
             if self._closes_client:
                 await self._client.close()
+            elif self._unaware:
+                await self._wait_for_finish()
             else:
                 await (lock.wait_ended() if is_block else asyncio.Event().wait())
         if self._linger:
             self._notify(stopping=True)
-            while not self.finished.is_set():
-                with suppress(asyncio.CancelledError):
-                    await asyncio.sleep(POLL_SECONDS)
+            await self._wait_for_finish()
         self._notify(leading=False)
 
+    async def _wait_for_finish(self) -> None:
+        while not self.finished.is_set():
+            with suppress(asyncio.CancelledError):
+                await asyncio.sleep(POLL_SECONDS)
+
     def run_block(self, key: str, ttl: float) -> None:
-        with suppress(quorate.QuorateError), self._client.lock(key, ttl) as lock:
-            self.run(lock)
+        try:
+            with self._client.lock(key, ttl) as lock:
+                self.run(lock)
+        except quorate.QuorateError as error:
+            self.failure = describe(error)
         self.block_ended.set()
 
     async def run_async_block(self, key: str, ttl: float) -> None:
-        with suppress(quorate.QuorateError):
+        try:
             async with self._client.lock(key, ttl) as lock:
                 await self.run_async(lock, is_block=True)
+        except quorate.QuorateError as error:
+            self.failure = describe(error)
         self.block_ended.set()
 
     def _notify(self, **state: bool) -> None:
@@ -287,7 +303,7 @@ class Commands:
     def outcome(self, task: Task) -> Message:
         """A `with` block has no result."""
         task.block_ended.wait()
-        return {"succeeded": False}
+        return {"succeeded": False, **task.failure}
 
 
 def texts(cache: quorate.Cache) -> dict[str, str]:

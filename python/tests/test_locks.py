@@ -40,10 +40,16 @@ class Locks(FakeNodeCase):
         self.assertRaisesRegex(ValueError, "w=0", client.lock, "job", 600)
         self.assertEqual(self.node.requests[-1].method, "DELETE")
 
-    def test_a_lock_that_expires_in_its_block_is_logged_once_and_raises_nothing(self) -> None:
-        with self.assertLogs("quorate") as logs, self.connect(written()).lock("job", 600):
+    def test_a_lock_that_expires_in_its_block_is_logged_once_and_raises_at_the_end(self) -> None:
+        lock = self.connect(written()).lock("job", 600)
+        with self.assertLogs("quorate") as logs, self.assertRaisesRegex(quorate.LockLostError, "not renewed"), lock:
             self.advance_clock(600)
         self.assertEqual(sum("WARNING:quorate:the lock job is lost" in line for line in logs.output), 1)
+
+    def test_a_lost_lock_does_not_hide_the_exception_of_its_block(self) -> None:
+        with self.assertRaises(KeyError), self.connect(written()).lock("job", 600):
+            self.advance_clock(600)
+            raise KeyError
 
     def test_a_renewal_logs_a_takeover(self) -> None:
         with self.assertLogs("quorate", "WARNING") as logs, mock.patch("quorate._core.claim.RENEWAL_SHARE", 1):
@@ -89,9 +95,9 @@ class Locks(FakeNodeCase):
         self.assertEqual(sum("left to expire" in line for line in logs.output), len(locks))
         self.assertEqual([request.method for request in self.node.requests].count("DELETE"), len(locks))
 
-    def test_a_loss_that_only_the_release_finds_is_logged(self) -> None:
-        client = self.connect(written(), problem(412), ABSENT)
-        with self.assertLogs("quorate", "WARNING") as logs, client.lock("job", 600):
+    def test_a_loss_that_only_the_release_finds_is_logged_and_raised(self) -> None:
+        lock = self.connect(written(), problem(412), ABSENT).lock("job", 600)
+        with self.assertLogs("quorate", "WARNING") as logs, self.assertRaises(quorate.LockLostError), lock:
             pass
         self.assertEqual(["the lock job is lost" in line for line in logs.output], [True])
 

@@ -47,6 +47,7 @@ interface Command {
   readonly closes_client?: boolean;
   readonly awaits_close?: boolean;
   readonly writes?: string;
+  readonly unaware?: boolean;
 }
 
 /** The commands that an object takes, by their `op`. */
@@ -148,7 +149,7 @@ function clientTarget(client: Client): Target {
       const controller = new AbortController();
       const outcome = client.withLock(command.key, { ttl: command.ttl_ms, signal: controller.signal }, task).then(
         (held) => ({ succeeded: true, held }),
-        () => ({ succeeded: false }),
+        (error: unknown) => ({ succeeded: false, ...describe(error) }),
       );
       return { ...target, outcome: () => outcome, close: () => controller.abort() };
     },
@@ -212,7 +213,7 @@ function newTask(client: Client, command: Command): { task: (lock: Lock) => Prom
       await lock.write([Op.put(command.writes, "v")]);
       await sleep(WRITE_PAUSE_MS);
     }
-    await aborted(lock.signal);
+    await aborted(command.unaware ? finished.signal : lock.signal);
     if (command.linger) {
       emit({ from, stopping: true });
       await aborted(finished.signal);

@@ -373,7 +373,7 @@ class AsyncClient:
     ) -> Opening[AsyncLock]:
         """Takes a lock in the order of arrival, and renews it until it is released. Locks are not reentrant.
 
-        Use the result with `async with`, or await it.
+        Use the result with `async with`, or await it. The end of the block raises LockLostError if the lock was lost.
 
         Args:
             key: The name of the lock.

@@ -81,6 +81,12 @@ class AsyncLock(AsyncClaim):
         self._claim.begin_task()
         return self
 
+    async def __aexit__(self, _kind: object, error: BaseException | None, _traceback: object) -> None:
+        """Releases the lock. Raises LockLostError if it was lost, unless the block has raised an exception itself."""
+        await super().__aexit__(_kind, error, _traceback)
+        if error is None:
+            self._claim.raise_if_lost()
+
     async def write(self, *operations: Op) -> BatchResult:
         """Applies a batch only if the cluster still has this lock.
 

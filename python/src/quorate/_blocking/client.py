@@ -336,6 +336,8 @@ class Client:
     def lock(self, key: str, ttl: Duration, *, wait: Duration | None = None, value: str = "", w: Quorum = None) -> Lock:
         """Takes a lock in the order of arrival, and renews it until it is released. Locks are not reentrant.
 
+        The end of a `with` block raises LockLostError if the lock was lost.
+
         Args:
             key: The name of the lock.
             ttl: How long the lock outlives its last renewal: at least a second, and well above a failover.

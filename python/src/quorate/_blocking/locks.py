@@ -33,7 +33,7 @@ class BlockingClaim(ClaimHandle):
     def __enter__(self: C) -> C:
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> None:
         self.release()
 
 
@@ -68,6 +68,12 @@ class Lock(BlockingClaim):
     def __enter__(self) -> Lock:
         self._claim.begin_task()
         return self
+
+    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> None:
+        """Releases the lock. Raises LockLostError if it was lost, unless the block has raised an exception itself."""
+        self.release()
+        if error is None:
+            self._claim.raise_if_lost()
 
     def write(self, *operations: Op) -> BatchResult:
         """Applies a batch only if the cluster still has this lock.

@@ -63,7 +63,7 @@ class Claim:
         self._stopped = self._runtime.latch()  # set then, or when the renewals stop
         self._failures = FailureLog(self._calls, f"renew {key}")
         self._renewals = Scope()
-        self._loss_logged = False
+        self._loss: str | None = None  # why the key was lost before its release
         self._deletions = 0  # how many releases have begun to delete the key
         self._renewer: Background | None = None
         self._ended = self._runtime.latch()  # set when the renewals stop, or when an acquisition is undone
@@ -141,6 +141,11 @@ class Claim:
             self.resign()
             self._release_begun.set()
             await self._runtime.clean_up(self._finish_in_turn, cancelled=cancelled)
+
+    def raise_if_lost(self) -> None:
+        """For the end of a task, after its release. Another holder may have run beside that task."""
+        if self._loss:
+            raise LockLostError(f"{self.key} was lost before its block ended: {self._loss}")
 
     def begin_task(self) -> None:
         """The caller runs under the lock from now until its `release`."""
@@ -244,7 +249,7 @@ class Claim:
         """Reports a loss since the last renewal, unless another release of this claim may have deleted the key."""
         self._deletions += 1
         if not await self.key.delete(Scope(deadline)) and self._deletions == 1:
-            self._log_loss("its key was deleted or replaced before the release")
+            self._record_loss("its key was deleted or replaced before the release")
         if limits := self.key.store.claim_limits:
             limits.releases.last_response = self._runtime.now()
 
@@ -298,12 +303,12 @@ class Claim:
     def _lose(self, reason: str) -> None:
         """Touches no latch or connection, so that a worker thread may check a claim of an event loop."""
         if self._move(State.LOST, State.HELD):
-            self._log_loss(reason)
+            self._record_loss(reason)
             self._unregister(self)
 
-    def _log_loss(self, reason: str) -> None:
-        if not self._loss_logged:
-            self._loss_logged = True
+    def _record_loss(self, reason: str) -> None:
+        if not self._loss:
+            self._loss = reason
             self._runtime.log.warning("%s is lost: %s", str(self.key), reason)
 
     def _stop_renewals(self) -> None:

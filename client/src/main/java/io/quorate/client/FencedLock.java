@@ -44,6 +44,9 @@ public final class FencedLock implements AutoCloseable {
   /** The latest known revision of the lock's key. Used only during a turn. */
   private Revision revision;
 
+  /** Whether the release has found the key deleted or replaced. */
+  private volatile boolean lostBeforeRelease;
+
   FencedLock(LockCalls calls, Revision acquired, Validity validity) {
     this.calls = calls;
     this.claim = calls.claim();
@@ -113,9 +116,9 @@ public final class FencedLock implements AutoCloseable {
     throw lost();
   }
 
-  /** Throws if the lock has ended without a release. */
+  /** Throws if the lock has ended without a release, or its release has found that out. */
   void checkNotLost() {
-    if (!isHeld() && !releaser.isReleased()) {
+    if (lostBeforeRelease || (!isHeld() && !releaser.isReleased())) {
       throw lost();
     }
   }
@@ -208,7 +211,10 @@ public final class FencedLock implements AutoCloseable {
     Turns.Turn turn = turns.joinFirst();
     try {
       turn.begun.join();
-      calls.release(revision);
+      if (!calls.release(revision)) {
+        lostBeforeRelease = true;
+        warnings.add("is lost: its key was deleted or replaced before the release");
+      }
     } finally {
       turns.leave(turn);
     }

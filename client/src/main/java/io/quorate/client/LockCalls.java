@@ -63,16 +63,16 @@ record LockCalls(
   }
 
   /**
-   * Deletes the key if it is this claim's.
+   * Deletes the key if it is this claim's, and returns whether it was.
    *
    * @param known the latest known revision of the key; null for none
    */
-  void release(@Nullable Revision known) {
-
+  boolean release(@Nullable Revision known) {
     Revision revision = known == null ? ownRevision() : known;
     while (revision != null && !tryDelete(revision)) {
       revision = ownRevision();
     }
+    return revision != null;
   }
 
   /** As {@link #release}, for a key that nothing renews. */

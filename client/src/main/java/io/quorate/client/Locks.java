@@ -154,15 +154,15 @@ final class Locks {
   <T extends @Nullable Object, E extends Exception> T run(
       FencedLock lock, FencedLock.Task<T, E> task) throws E, InterruptedException {
     TaskThread thread = new TaskThread(Thread.currentThread(), threads, timeout);
+    T result;
     try {
       synchronized (this) {
         checkOpen();
         tasks.add(thread);
         thread.beginTerm(lock);
       }
-      T result = task.run(lock);
+      result = task.run(lock);
       lock.checkNotLost();
-      return result;
     } catch (InterruptedException interrupted) {
       lock.checkNotLost();
       throw interrupted;
@@ -173,6 +173,8 @@ final class Locks {
       tasks.remove(thread);
       afterTask();
     }
+    lock.checkNotLost(); // only the release notices a loss since the last renewal
+    return result;
   }
 
   private void afterTask() {

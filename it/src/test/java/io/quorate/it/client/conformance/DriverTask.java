@@ -57,7 +57,7 @@ final class DriverTask implements AutoCloseable {
     try {
       return Messages.object().put("succeeded", true).put("held", client.withLock(key, ttl, task));
     } catch (QuorateException | InterruptedException failed) {
-      return Messages.object().put("succeeded", false);
+      return Messages.withError(Messages.object().put("succeeded", false), failed);
     }
   }
 
@@ -75,8 +75,12 @@ final class DriverTask implements AutoCloseable {
       lock.write(Operation.put(command.path("writes").asText(), "v"));
       LockSupport.parkNanos(WRITE_PAUSE.toNanos());
     }
-    while (!Thread.interrupted()) {
-      LockSupport.park();
+    if (command.path("unaware").asBoolean()) {
+      finished.join();
+    } else {
+      while (!Thread.interrupted()) {
+        LockSupport.park();
+      }
     }
     if (command.path("linger").asBoolean()) {
       report("stopping", true);
