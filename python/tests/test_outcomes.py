@@ -23,6 +23,11 @@ class Outcomes(FakeNodeCase):
         with self.assertRaises(quorate.UnavailableError):
             self.connect(problem(503), timeout=0.2).put("k", "v")
 
+    def test_keep_on_an_absent_key_is_no_conflict(self) -> None:
+        client = self.connect(problem(412), written())
+        with self.assertRaises(quorate.ConditionFailedError):
+            client.transact(lambda transaction: transaction.put("k", "v", ttl="keep"))
+
     def test_a_lost_read_of_a_batch_is_not_an_absent_key(self) -> None:
         result = self.connect(written(results=[{"key": "a", "unknown": True}, {}])).batch([Op.get("a"), Op.delete("a")])
         self.assertRaisesRegex(LookupError, "lost", result.entry, 0)

@@ -51,6 +51,15 @@ class Transactions(ClusterCase):
         entry = self.client.get(self.key)
         self.assertEqual((entry.text, entry.expires_at_ms is not None), ("2", True))
 
+    def test_keep_after_a_delete_is_refused(self) -> None:
+        def replace(transaction: Transaction) -> None:
+            transaction.delete(self.key)
+            transaction.put(self.key, "permanent", ttl="keep")
+
+        self.client.put(self.key, "expiring", ttl=600)
+        self.assertRaisesRegex(ValueError, "no time to live to keep", self.client.transact, replace)
+        self.assertEqual(self.client.get(self.key).text, "expiring")
+
     def test_a_missing_lease_is_no_conflict_and_an_ended_transaction_refuses_writes(self) -> None:
         runs = []
 

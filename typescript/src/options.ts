@@ -88,7 +88,7 @@ export interface Conditions {
 }
 
 export interface Expiry {
-  /** The time to live, or "keep" for that of the old value. */
+  /** The time to live, or "keep" for that of the old value, which must then exist. */
   readonly ttl?: number | "keep" | undefined;
   /** How much longer the value may live through an outage of the cluster. */
   readonly grace?: number | undefined;

@@ -96,12 +96,13 @@ class TransactionHandle:
         Args:
             key: The key.
             value: Bytes, or text to store as UTF-8.
-            ttl: The time to live, or "keep".
+            ttl: The time to live, or "keep" for that of the old value, which must then exist.
             grace: The grace period of the time to live.
             lease: The lease with which the value is deleted, or its key.
 
         Raises:
             RuntimeError: The transaction's function has returned.
+            ValueError: `ttl` is "keep", but the transaction has deleted the key.
         """
         self._attempt.write(Op.put(key, value, ttl=ttl, grace=grace, lease=lease))
 

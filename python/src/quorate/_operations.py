@@ -96,7 +96,7 @@ class Op:
         if_value: The key must have this value.
 
     Further options:
-        ttl: The time to live, or "keep".
+        ttl: The time to live, or "keep" for that of the old value, which must then exist.
         grace: How much longer the value may live through an outage of the cluster.
         lease: The lease with which the value is deleted, or its key.
         ttl_if_new: A time to live that applies only if an `add` creates the key.

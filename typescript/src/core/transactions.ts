@@ -128,6 +128,9 @@ class Attempt implements Transaction {
     checkOptions(options, EXPIRY);
     const item = newItem("put", key, options, { value: checkedValue(value) });
     const earlier = this.#writes.get(key);
+    if (earlier?.op === "delete" && item.ttl === "keep") {
+      throw new TypeError(`the transaction has deleted ${key}, so there is no time to live to keep: give a ttl`);
+    }
     // The expiry to keep is the one that the earlier write has set.
     this.#writes.set(key, earlier && item.ttl === "keep" ? { ...earlier, op: "put", value: item.value } : item);
   }
@@ -174,11 +177,12 @@ class Attempt implements Transaction {
       if (!(error instanceof ConditionFailedError)) {
         throw error;
       }
-      if (error.code !== "no_such_lease") {
-        const key = batch[error.index]?.key ?? "";
+      const { key = "", ttl } = batch[error.index] ?? {};
+      const hasNothingToKeep = ttl === "keep" && !this.#reads.get(key);
+      if (error.code !== "no_such_lease" && !hasNothingToKeep) {
         throw new ConflictError(key, writes.has(key), error);
       }
-      await this.#commit(new Map()); // the function may have chosen the lease from a stale read
+      await this.#commit(new Map()); // the function may have chosen the lifetime from a stale read
       throw error;
     }
   }

@@ -1,13 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
-import { Client, Op, Revision } from "quorate";
+import { Client, Op, Revision, type Transaction } from "quorate";
 import { FakeNode } from "../support/fake-node.js";
 import { collect } from "../support/helpers.js";
 
 /** Passes what only a program without types could. */
 function untyped(value: unknown): never {
   return value as never;
+}
+
+function keepAfterDelete(transaction: Transaction): void {
+  transaction.delete("k");
+  transaction.put("k", "v", { ttl: "keep" });
 }
 
 test("a wrong argument is refused before any request", async () => {
@@ -33,6 +38,7 @@ test("a wrong argument is refused before any request", async () => {
     [() => client.put("k", "v", { ttl: Infinity }), /finite/],
     [() => client.put("k", "v", untyped({ ttl: "10s" })), /is a number/],
     [() => client.put("k", "v", untyped({ lease: null })), /lease/],
+    [() => client.transact(keepAfterDelete), /no time to live to keep/],
     [() => client.increment("k", 1.5), /whole number/],
     [() => client.increment("k", 2 ** 53), /bigint/],
     [() => client.batch([untyped({ op: "put" })]), /Op.put/],

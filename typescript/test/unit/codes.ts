@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RejectedError } from "quorate";
+import { FakeNode } from "../support/fake-node.js";
 
 test("a code is inferred only if the node sends none", () => {
   const cases = [
@@ -15,4 +16,11 @@ test("a code is inferred only if the node sends none", () => {
   for (const [problem, code] of cases) {
     assert.equal(new RejectedError("refused", { problem }).code, code);
   }
+});
+
+test("a transaction that keeps the lifetime of an absent key fails without a second run", async () => {
+  await using node = await FakeNode.start((exchange) => exchange.refuse(412, { code: "condition_unmet" }));
+  const keep = node.client().transact((transaction) => transaction.put("k", "v", { ttl: "keep" }));
+  await assert.rejects(keep, { name: "ConditionFailedError" });
+  assert.equal(node.exchanges.length, 1);
 });

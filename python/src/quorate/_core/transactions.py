@@ -50,6 +50,8 @@ class Attempt:
         key = operation._fields["key"]
         earlier = self._writes.get(key)
         if earlier and operation._fields.get("ttl") == "keep":
+            if earlier._value is None:
+                raise ValueError(f"the transaction has deleted {key}, so there is no time to live to keep: give a ttl")
             operation = earlier._with(operation._value, op="put")  # keeps the expiry that the earlier write has set
         self._writes[key] = operation
 
@@ -86,10 +88,12 @@ class Attempt:
             elif batch:
                 await self._store.batch(batch, self._w)
         except ConditionFailedError as error:
-            if error.code != "no_such_lease":
-                key = batch[error.index]._fields["key"]
+            failed = batch[error.index]._fields
+            key = failed["key"]
+            has_nothing_to_keep = failed.get("ttl") == "keep" and not self._reads.get(key)
+            if error.code != "no_such_lease" and not has_nothing_to_keep:
                 raise _ConflictError(key, key in writes) from None
-            await self._commit({})  # the function may have chosen the lease from a stale read
+            await self._commit({})  # the function may have chosen the lifetime from a stale read
             raise
 
     def _batch(self, writes: dict[str, Op]) -> list[Op]:

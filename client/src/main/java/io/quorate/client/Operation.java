@@ -228,6 +228,12 @@ public final class Operation {
 
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
+    if (item.ttl().equals("keep") && earlier.item.kind() == Item.Kind.DELETE) {
+      throw new IllegalArgumentException(
+          "the transaction has deleted "
+              + item.key()
+              + ", so there is no time to live to keep; use ttl");
+    }
     return item.ttl().equals("keep")
         ? withLifetime(
             earlier.item.ttl(),

@@ -83,7 +83,8 @@ public final class Transaction {
   /**
    * Adds a delete, or a put with any time to live or lease. It replaces earlier writes of its key.
    *
-   * @throws IllegalArgumentException for another kind of operation, or one with a condition
+   * @throws IllegalArgumentException for another kind of operation, one with a condition, or {@link
+   *     Operation#keepTtl} after a delete of the key
    */
   public void write(Operation operation) {
     checkOpen();
@@ -159,15 +160,17 @@ public final class Transaction {
       }
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
-      if (!failed.isLeaseMissing()) {
-        String key = operation.item.key();
+      String key = operation.item.key();
+      boolean hasNothingToKeep =
+          operation.item.ttl().equals("keep") && !operation.item.failsForGood();
+      if (!failed.isLeaseMissing() && !hasNothingToKeep) {
         throw new ConflictException(
             key,
             writes.containsKey(key),
             new ConditionFailedException(
                 "the transaction had conflicts until its timeout, last on the key " + key, 0));
       }
-      // The function may have chosen the lease from a stale read. Otherwise no retry would help.
+      // The function may have chosen the lifetime from a stale read. Otherwise no retry helps.
       writes.clear();
       execute(toBatch(), quorum);
       throw failed;

@@ -69,6 +69,8 @@ final class GraceTest extends AgainstFakeNode {
     assertThatThrownBy(() -> PUT.keepTtl().grace(MINUTE)).hasMessageContaining("call ttl first");
     assertThat(PUT.lease("name").item.toRequest().target()).doesNotContain("grace");
     assertThat(PUT.keepTtl().item.toRequest().target()).doesNotContain("grace");
+    assertThatThrownBy(() -> PUT.keepTtl().replacing(Operation.delete("k")))
+        .hasMessageContaining("no time to live to keep");
     assertThat(PUT.keepTtl().replacing(PUT).item.toRequest().target()).contains("grace=60s");
   }
 
@@ -100,5 +102,19 @@ final class GraceTest extends AgainstFakeNode {
     lease.close();
     assertThat(node.requests())
         .anyMatch(request -> !setsTtl(request) && !request.header("If-Match").isEmpty());
+  }
+
+  @Test
+  void transactionThatKeepsTheLifetimeOfAnAbsentKeyFailsWithoutASecondRun() {
+    node.thenProblem(412, "not_applied").then(200, FakeNode.WRITTEN);
+    assertThatThrownBy(
+            () ->
+                client.transact(
+                    transaction -> {
+                      transaction.write(PUT.keepTtl());
+                      return true;
+                    }))
+        .isInstanceOf(ConditionFailedException.class);
+    assertThat(node.requests()).hasSize(1);
   }
 }
