@@ -26,10 +26,11 @@ class Cluster:
     def __init__(self, real: RealNode, log: Callable[[str], None], size: int, tls: bool) -> None:
         self.nodes: list[Node] = []
         self.token: str | None = None  # what every request needs
+        self.forwards = False  # whether followers also forward requests that lack the header Follower-Writes
         self.acks = 1  # how many followers each write has, and needs
+        self.id = secrets.token_hex(8)
         self._real = real
         self._log = log
-        self._id = secrets.token_hex(8)
         self._epochs = Epochs(real.json(STATUS)["epoch"])
         for _ in range(size):
             self.add_node(tls)
@@ -57,14 +58,22 @@ class Cluster:
 
     def forwarding_target(self, node: Node, request: Request) -> Node | None:
         wants_leader = request.query.get("leader") == "true" or request.headers.get("follower-writes") == "forward"
-        if wants_leader and node is not self.leader and not _is_served_by_followers(request):
+        if (
+            (wants_leader or (self.forwards and not is_status(request)))
+            and node is not self.leader
+            and not _is_served_by_followers(request)
+        ):
             return self.leader
         return None
 
     def serve(self, node: Node, request: Request) -> Response:
         leader = self.leader
         if self.token and request.headers.get("authorization") != f"Bearer {self.token}":
-            return _refuse(request, responses.UNAUTHORIZED)
+            return (
+                responses.unauthorized_status(self.id)
+                if is_status(request)
+                else _refuse(request, responses.UNAUTHORIZED)
+            )
         if is_status(request) and request.query.get("leader") != "true":
             return self._status(node)
         if node is leader or _is_served_by_followers(request):
@@ -83,7 +92,7 @@ class Cluster:
             "epoch": self.epoch,
             "leader": leader.id if leader else None,
             "leader_url": leader.url if leader else None,
-            "cluster_id": self._id,
+            "cluster_id": self.id,
             **{name: real[name] for name in SHARED_STATUS_FIELDS},
         }
         if node is leader:
@@ -105,7 +114,8 @@ class Cluster:
 
 
 def _is_served_by_followers(request: Request) -> bool:
-    is_local_read = request.method == "GET" and request.query.get("consistency") != "confirmed"
+    consistency = request.query.get("consistency", "local" if "min_version" in request.query else "confirmed")
+    is_local_read = request.method == "GET" and consistency == "local"
     return is_watch(request) or (is_local_read and not is_status(request))
 
 

@@ -30,6 +30,10 @@ def redirect(location: str) -> Response:
     return _problem(307, "this node is a follower", {"location": location}, code="redirected")
 
 
+def unauthorized_status(cluster_id: str) -> Response:
+    return UNAUTHORIZED.with_fields(cluster_id=cluster_id)
+
+
 def clock_ahead(time_ms: int) -> Response:
     detail = f"the client's clock is ahead of the cluster's; send a new write with time={time_ms}"
     return not_applied(_problem(409, detail, sequence="ahead", time_ms=time_ms, code="sequence_ahead"))

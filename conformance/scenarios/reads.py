@@ -61,6 +61,19 @@ def read_reaches_a_former_leader(s: Stage) -> None:
 
 
 @scenario
+def read_is_served_by_a_follower(s: Stage) -> None:
+    """A read from a follower names `consistency=local`, and so gets that follower's value, not the leader's."""
+    s.cluster.forwards = True
+    s.store.write({"k-before": "old", "k": "new"})
+    for follower in (s.b, s.c):
+        follower.on(
+            lambda request: is_read(request) and request.query.get("consistency") == "local", stale_read, ALWAYS
+        )
+    client = s.client()
+    s.wait_for(lambda: client.value_of("k", from_follower=True) == "old", "a follower serves its own value")
+
+
+@scenario
 def read_reaches_a_lagging_follower(s: Stage) -> None:
     """A read from a follower is never older than the client's own write."""
     let_followers_lag(s)

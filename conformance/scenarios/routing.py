@@ -47,6 +47,15 @@ def leader_steps_down(s: Stage) -> None:
 
 
 @scenario
+def leader_steps_down_and_forwards(s: Stage) -> None:
+    """Calls go to the new leader, although the old one forwards them, and none fails."""
+    s.cluster.forwards = True
+    client = s.connected_client()
+    s.cluster.elect(s.b)
+    expect_calls_to_reach(s, client, s.b)
+
+
+@scenario
 def leader_freezes(s: Stage) -> None:
     """A call leaves a leader that neither responds nor closes its connections."""
     client = s.connected_client()

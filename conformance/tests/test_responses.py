@@ -133,6 +133,13 @@ class Responses(unittest.TestCase):
     def test_unauthorized(self) -> None:
         self.assert_refuses_reads_and_writes(self.leader, responses.UNAUTHORIZED, authorization="Bearer wrong")
 
+    def test_unauthorized_status(self) -> None:
+        for node in (self.leader, self.follower):
+            cluster_id = wait_for(lambda: self.follower.json(STATUS)["cluster_id"], "the cluster has an ID", PATIENCE)
+            refusal = node.send(Request("GET", "/v1/status", headers={"authorization": "Bearer wrong"}))
+            self.assert_alike(refusal, responses.unauthorized_status(cluster_id))
+            self.assertEqual(refusal.json()["cluster_id"], cluster_id)
+
     def test_behind(self) -> None:
         read = Request("GET", "/v1/kv/k", {"min_version": "1.999", "timeout": "100ms"})
         self.assert_sent(self.follower, read, responses.BEHIND)

@@ -84,9 +84,14 @@ export async function probe(
   const scope = backgroundScope(signal);
   try {
     let reply = await transport.send(url, { ...STATUS, isAnonymous: expected !== undefined }, timeout, scope);
-    // A reported URL gets the token only if a secured node listens there.
-    if (expected && reply.challenge.includes('realm="quorate"')) {
-      reply = await transport.send(url, STATUS, timeout, scope);
+    // Seen from the client, as through a tunnel, a reported URL can lead to another cluster.
+    if (expected && transport.hasToken && [200, 401].includes(reply.status)) {
+      if (typeof expected.clusterId !== "string" || reply.json.cluster_id !== expected.clusterId) {
+        return new UnavailableError(`${url} is not known to be a node of this cluster, so it gets no token`);
+      }
+      if (reply.status === 401) {
+        reply = await transport.send(url, STATUS, timeout, scope);
+      }
     }
     return interpret(reply, url, expected);
   } catch (error) {

@@ -116,6 +116,13 @@ export class Router {
     }
   }
 
+  /** A response has shown a new epoch. A former leader forwards requests, so no failure would reveal it. */
+  onEpoch(epoch: number): void {
+    if (this.#route && this.#route.epoch < epoch) {
+      this.#routeUntil = -Infinity;
+    }
+  }
+
   /** Stops using a route, unless another caller has already replaced it. */
   abandon(route: Route): void {
     if (this.#route === route) {
@@ -165,7 +172,7 @@ export class Router {
     return route;
   }
 
-  /** Refreshes a route with one request. If that is aborted, the route is gone. */
+  /** Refreshes a route at its own node. If that is aborted, the route is gone. */
   async #confirmLeader(deadline: number, signal: AbortSignal): Promise<Route | undefined> {
     const old = this.#route;
     this.#route = undefined;
@@ -173,7 +180,8 @@ export class Router {
       return undefined;
     }
     const timeout = Math.min(CONFIRMATION_MS, (deadline - now()) / 2);
-    const node = await probe(this.#transport, [old.url, undefined], timeout, signal);
+    const expected = this.#given.has(old.url) ? undefined : { id: old.status.id, clusterId: old.status.cluster_id };
+    const node = await probe(this.#transport, [old.url, expected], timeout, signal);
     return node instanceof Route && node.leads && node.status.cluster_id === old.status.cluster_id ? node : undefined;
   }
 }

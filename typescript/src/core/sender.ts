@@ -31,8 +31,6 @@ export interface Reply {
   /** 0 for a redirect in a browser. */
   readonly status: number;
   readonly contentType: string;
-  /** The header WWW-Authenticate, which a browser hides from a page of another origin. */
-  readonly challenge: string;
   /** Whether the response is known to have passed no proxy. */
   readonly isDirect: boolean;
   /** Empty unless the body is a JSON object. */

@@ -26,7 +26,7 @@ const REFUSALS_OF_A_KEY = [400, 403, 414]; // these say nothing about the node
 
 export class Store {
   readonly calls: Calls;
-  readonly #seen = new Watermark();
+  readonly #seen = new Watermark((epoch) => this.calls.router.onEpoch(epoch));
 
   constructor(calls: Calls) {
     this.calls = calls;
@@ -55,7 +55,6 @@ export class Store {
     }
   }
 
-  /** Sends no `consistency`, so that a follower that has become the leader shows no unconfirmed write. */
   async getFromFollower(key: string, scope: Scope): Promise<Entry | undefined> {
     const { router, resources } = this.calls;
     scope.signal?.throwIfAborted();
@@ -63,7 +62,7 @@ export class Store {
     if (!follower || !this.#seen.covers(key)) {
       return this.get(key, scope);
     }
-    const request = getRequest(keyPath(key), { min_version: this.#seen.minVersion });
+    const request = getRequest(keyPath(key), { consistency: "local", min_version: this.#seen.minVersion });
     try {
       return await this.calls.readFrom(follower, request, (reply) => this.#parseValue(key, reply), scope);
     } catch (error) {

@@ -18,6 +18,11 @@ export class Transport {
     this.#fetch = new FetchSender(settings.fetch, settings.mayResend);
   }
 
+  /** Whether requests carry a token, now or once its function returns one. */
+  get hasToken(): boolean {
+    return this.#settings.token.canChange || this.#settings.token.value !== "";
+  }
+
   /** Returns the response, or throws NetworkError or the reason of the scope's signal. */
   send(node: string, request: Request, timeout: number, scope: Scope): Promise<Reply> {
     const limit = timeout + (request.hold ?? 0);

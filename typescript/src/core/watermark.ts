@@ -11,12 +11,21 @@ export class Watermark {
   /** The keys that an older node has reported absent, without a revision. Once full, the set stands for all keys. */
   readonly #undated = new Set<string>();
 
+  readonly #onNewEpoch: (epoch: number) => void;
+
+  constructor(onNewEpoch: (epoch: number) => void) {
+    this.#onNewEpoch = onNewEpoch;
+  }
+
   /** The `min_version` of a read from a follower. */
   get minVersion(): string | undefined {
     return this.#revision.compare(NO_REVISION) > 0 ? this.#revision.toString() : undefined;
   }
 
   observe(revision: Revision): void {
+    if (revision.epoch > this.#revision.epoch) {
+      this.#onNewEpoch(revision.epoch);
+    }
     this.#revision = later(this.#revision, revision);
   }
 

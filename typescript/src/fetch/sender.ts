@@ -44,11 +44,10 @@ export class FetchSender implements Sender {
     const exchange = new Exchange(scope.signal);
     const { status, headers } = await exchange.send(this.#fetch, url, this.#init(request, token), deadline());
     const contentType = mediaType(headers.get("content-type") ?? "");
-    const challenge = status === 401 ? (headers.get("www-authenticate") ?? "") : "";
     if (opensStream(request, status, contentType)) {
-      return { status, contentType, challenge, isDirect: false, json: {}, stream: exchange };
+      return { status, contentType, isDirect: false, json: {}, stream: exchange };
     }
-    return { status, contentType, challenge, isDirect: false, json: parseObject(await readBody(exchange, deadline)) };
+    return { status, contentType, isDirect: false, json: parseObject(await readBody(exchange, deadline)) };
   }
 
   #init(request: Request, token: string): Omit<FetchInit, "signal"> {

@@ -38,11 +38,10 @@ export class WholeBody {
 
   toReply(acceptsPlain: boolean): Reply {
     const { status, contentType, isDirect, etag } = this.head;
-    const challenge = status === 401 ? this.head.challenge : "";
     const bytes = this.#length < this.#bytes.length ? this.#bytes.slice(0, this.#length) : this.#bytes;
     return acceptsPlain && contentType === "application/octet-stream"
-      ? { status, contentType, challenge, isDirect, json: {}, plain: { value: bytes, etag } }
-      : { status, contentType, challenge, isDirect, json: parseObject(decoder.decode(bytes)) };
+      ? { status, contentType, isDirect, json: {}, plain: { value: bytes, etag } }
+      : { status, contentType, isDirect, json: parseObject(decoder.decode(bytes)) };
   }
 }
 

@@ -131,7 +131,7 @@ export class Connection implements ResponseListener {
       this.#body = new StreamedBody(this.#socket, exchange.scope.signal);
       this.#inFlight.shift();
       this.#retire();
-      exchange.complete({ status, contentType, challenge: "", isDirect: head.isDirect, json: {}, stream: this.#body });
+      exchange.complete({ status, contentType, isDirect: head.isDirect, json: {}, stream: this.#body });
     } else {
       this.#body = new WholeBody(head);
     }

@@ -27,8 +27,6 @@ export class ResponseHead {
   status = 200;
   contentType = "";
   etag = "";
-  /** The header WWW-Authenticate. */
-  challenge = "";
   /** The header Keep-Alive. */
   keepAlive = "";
   /** The length of the body, or else how its end is marked. */
@@ -98,9 +96,6 @@ export class ResponseHead {
         break;
       case "keep-alive":
         this.keepAlive = value;
-        break;
-      case "www-authenticate":
-        this.challenge = append(this.challenge, value);
         break;
       case "server":
       case "via":

@@ -14,9 +14,7 @@ MAX_HEAD_BYTES = 64 * 1024
 
 _match_status_line = re.compile(r"http/1\.([01]) ([0-9]{3})\b").match
 _match_chunk_size = re.compile(rb"([0-9a-fA-F]{1,15})[ \t]*(;.*)?").fullmatch
-_find_fields = re.compile(
-    r"\n(content-length|content-type|connection|transfer-encoding|www-authenticate):[ \t]*([^\r]*)"
-).findall
+_find_fields = re.compile(r"\n(content-length|content-type|connection|transfer-encoding):[ \t]*([^\r]*)").findall
 _decode_json = json.JSONDecoder().decode
 
 

@@ -22,6 +22,10 @@ class Identity(NamedTuple):
     def matches(self, status: dict[str, Any]) -> bool:
         return status.get("id") == self.node_id and self.cluster_id in (None, status.get("cluster_id"))
 
+    def is_cluster_of(self, response: Response) -> bool:
+        """Whether a status, or the 401 in its place, names this cluster."""
+        return self.cluster_id is not None and self.cluster_id == response.json().get("cluster_id")
+
 
 class Route:
     """A node that has responded, with its status at that time."""
@@ -32,6 +36,9 @@ class Route:
         self.leads = bool(status["role"] == "leader" and status.get("serving", True))
         self.sequenced = bool(status.get("sequenced_writes"))
         self.epoch: int = status.get("epoch", 0)
+
+    def identity(self) -> Identity:
+        return Identity(str(self.status.get("id")), self.status.get("cluster_id"))
 
     def peers(self) -> dict[Endpoint, Identity]:
         """The other nodes that this one reports."""
@@ -62,9 +69,12 @@ async def probe(
     request = Request("GET", "/v1/status")
     try:
         response = await transport.send(endpoint, request, timeout, anonymous=expected is not None)
-        # A reported URL gets the token only if a secured node listens there.
-        if expected and 'realm="quorate"' in response.headers.get("www-authenticate", ""):
-            response = await transport.send(endpoint, request, timeout)
+        # Seen from the client, as through a tunnel, a reported URL can lead to another cluster.
+        if expected and transport.has_token and response.status in (200, 401):
+            if not expected.is_cluster_of(response):
+                return UnavailableError(f"{endpoint} is not known to be a node of this cluster, so it gets no token")
+            if response.status == 401:
+                response = await transport.send(endpoint, request, timeout)
     except NetworkError as error:
         if isinstance(error.__cause__, CertificateError):
             return RejectedError(f"{endpoint}: {error}: check the URL, and ca or QUORATE_CA")

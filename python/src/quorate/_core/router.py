@@ -47,6 +47,7 @@ class Router:
         self._follower_until = -math.inf
         self._lagged_until: dict[Endpoint, float] = {}
         self._last_leader: Route | None = None
+        self._newest_epoch = 0  # of all responses
         self._next_warning = -math.inf
 
     def current(self, now: float) -> Route | None:
@@ -107,6 +108,13 @@ class Router:
         if self._route is route:
             self._route_until = self._route_since + DOUBTED_SECONDS
 
+    def on_epoch(self, epoch: int) -> None:
+        """A response has shown this epoch. A former leader forwards requests, so no failure would reveal it."""
+        if epoch > self._newest_epoch:
+            self._newest_epoch = epoch
+            if (route := self._route) and 0 < route.epoch < epoch:
+                self._route_until = -math.inf
+
     def abandon_node(self, endpoint: Endpoint, reason: object) -> None:
         """For a stream, whose route may have been refreshed many times."""
         if (route := self._route) and route.endpoint == endpoint:
@@ -138,12 +146,13 @@ class Router:
             shared.done.set()
 
     async def _confirm_leader(self, deadline: float) -> Route | None:
-        """Refreshes a route with one request on an open connection. If that is cancelled, the route is gone."""
+        """Refreshes a route on an open connection. If that is cancelled, the route is gone."""
         old, self._route = self._route, None
         if not old or not old.leads:
             return None
         timeout = min(CONFIRMATION_SECONDS, (deadline - self._runtime.now()) / 2)
-        new = await probe(self._transport, old.endpoint, None, timeout)
+        expected = None if old.endpoint in self._given else old.identity()
+        new = await probe(self._transport, old.endpoint, expected, timeout)
         if isinstance(new, Route) and new.leads and new.status.get("cluster_id") == old.status.get("cluster_id"):
             return new
         return None

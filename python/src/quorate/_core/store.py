@@ -37,11 +37,11 @@ class Store:
             raise
 
     async def get_from_follower(self, key: str) -> Entry | None:
-        """Sends no `consistency`, so that a follower that has become the leader shows no unconfirmed write."""
         key = checked_key(key)
         path, minimum = key_path(key), self.seen.revision
         if not self.calls.closed and self.seen.covers(key) and (follower := await self.calls.router.find_follower()):
-            request = Request("GET", path, encode_query({"min_version": minimum if any(minimum) else None}))
+            query = {"consistency": "local", "min_version": minimum if any(minimum) else None}
+            request = Request("GET", path, encode_query(query))
             try:
                 return await self.calls.read_from(follower, request, self._parse_entry)
             except QuorateError as error:
@@ -81,10 +81,14 @@ class Store:
 
     def _parse_entry(self, response: Response) -> Entry:
         entry = Entry.from_json(response.json())
-        self.seen.observe(entry.revision)
+        self._observe(entry.revision)
         return entry
 
     def _parse_write(self, response: Response) -> WriteResult:
         written = WriteResult.from_json(response.json())
-        self.seen.observe(written.revision)
+        self._observe(written.revision)
         return written
+
+    def _observe(self, revision: Revision) -> None:
+        self.seen.observe(revision)
+        self.calls.router.on_epoch(revision.epoch)

@@ -21,6 +21,11 @@ class Transport:
         self._runtime = runtime
         self._credentials = credentials
 
+    @property
+    def has_token(self) -> bool:
+        """Whether requests carry a token, now or once its file has one."""
+        return bool(self._credentials.token) or self._credentials.has_token_file
+
     async def send(
         self, endpoint: Endpoint, request: Request, timeout: float, scope: Scope | None = None, anonymous: bool = False
     ) -> Response:

@@ -80,7 +80,7 @@ public final class QuorateClient implements AutoCloseable {
         new Router(transport, nodes, threads, reporter == null ? null : reporter::onLeaderChange);
     this.caller = new Caller(transport, router, threads, reporter);
     this.timeout = timeout;
-    this.calls = new Calls(idempotent);
+    this.calls = new Calls(idempotent, router::onEpoch);
     this.dispatcher = new Dispatcher(transport, router, caller, calls, timeout);
     this.cluster = new ClusterReader(transport, router, caller, timeout);
     this.watches = new Watches(caller, timeout);

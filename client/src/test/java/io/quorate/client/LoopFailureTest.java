@@ -95,7 +95,7 @@ final class LoopFailureTest {
           List.of(Objects.requireNonNull(NodeUrl.parseWithPath(node.url()))),
           threads,
           null);
-  private final Calls calls = new Calls(true);
+  private final Calls calls = new Calls(true, epoch -> {});
   private Dispatcher dispatcher = newDispatcher(Duration.ofMinutes(1));
 
   LoopFailureTest() throws IOException {

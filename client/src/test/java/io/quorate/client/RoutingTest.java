@@ -66,6 +66,24 @@ final class RoutingTest {
   }
 
   @Test
+  void nodeWithTheLeadersIdButWithoutAClusterIdGetsNoToken() {
+    seedFollowsOther();
+    other.status = "'role':'leader','id':'a'";
+    seed.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(other.all)
+        .isNotEmpty()
+        .allMatch(request -> request.header("Authorization").isEmpty());
+  }
+
+  @Test
+  void followerReadIsConfirmedIfOnlyTheLeaderResponds() {
+    seed.then(200, "{'key':'k','epoch':1,'version':7,'value':'leader'}");
+    client.getFromFollower("k");
+    assertThat(seed.requests().get(0).target()).contains("consistency=confirmed");
+  }
+
+  @Test
   void statusComesThroughAFollowerIfItsLeaderIsOutOfReach() {
     seedFollowsOther();
     other.close();
@@ -197,6 +215,7 @@ final class RoutingTest {
     client.put("k", "v");
     assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("follower");
     assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("leader");
-    assertThat(seed.requests()).allMatch(request -> request.target().contains("min_version=1.7"));
+    assertThat(seed.requests())
+        .allMatch(request -> request.target().contains("consistency=local&min_version=1.7"));
   }
 }

@@ -157,7 +157,7 @@ final class SweepCommand extends LoadCommand {
             .withRoundTrips(roundTrips.roundTripsMs())
             .withZones(status.zonesWith(counted));
     SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
-    List<NodeUrl> unreachable = unreachable(streaming, settings, client);
+    List<NodeUrl> unreachable = unreachable(status, settings, client);
     directory.create();
     if (leavesOut) {
       context()
@@ -183,12 +183,11 @@ final class SweepCommand extends LoadCommand {
   }
 
   /** Finds the followers that the sweep cannot read from, and tells the user what that means. */
-  private List<NodeUrl> unreachable(
-      List<NodeStatus.Follower> followers, SweepSettings settings, HttpClient client)
+  private List<NodeUrl> unreachable(NodeStatus leader, SweepSettings settings, HttpClient client)
       throws CommandException {
-    List<NodeUrl> urls = followers.stream().map(NodeStatus.Follower::url).toList();
+    List<NodeUrl> urls = leader.followers().stream().map(NodeStatus.Follower::url).toList();
     List<NodeUrl> unreachable =
-        client.isForwarding() ? urls : new StatusReader(client).unreachable(urls);
+        client.isForwarding() ? urls : new StatusReader(client).unreachableFollowers(leader);
     if (unreachable.isEmpty()) {
       return unreachable;
     }

@@ -40,6 +40,8 @@ abstract class AdminCommand implements Subcommand {
   /** How long after a node's own timeout its response may arrive. */
   private static final Duration GRACE = Duration.ofSeconds(10);
 
+  private static final int HTTP_PORT = 80;
+  private static final int HTTPS_PORT = 443;
   private static final int MAX_REDIRECTS = 5;
   private static final Duration REDIRECT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -110,7 +112,8 @@ abstract class AdminCommand implements Subcommand {
    * Where a proxy at this URL sends its clients, as from HTTP to HTTPS. No node redirects its
    * status.
    */
-  private static NodeUrl followRedirects(Transport transport, NodeUrl given) {
+  private static NodeUrl followRedirects(Transport transport, NodeUrl given)
+      throws CommandException {
     NodeUrl node = given;
     try {
       for (int i = 0; i < MAX_REDIRECTS; i++) {
@@ -125,12 +128,26 @@ abstract class AdminCommand implements Subcommand {
             || !location.endsWith(Paths.STATUS)) {
           break;
         }
+        if (transport.credentials().hasToken() && !isSameServer(node, next)) {
+          throw CommandException.failed(
+              given
+                  + " redirects to "
+                  + next
+                  + ", and a token goes only to a URL that you give; give that URL if you trust it");
+        }
         node = next;
       }
     } catch (IOException failed) {
       // The command's own request reports why.
     }
     return node;
+  }
+
+  /** Whether a redirect changes only the path, or goes from HTTP to HTTPS on the default ports. */
+  private static boolean isSameServer(NodeUrl from, NodeUrl to) {
+    boolean samePort = from.port() == to.port() && from.encrypted() == to.encrypted();
+    boolean upgrade = from.port() == HTTP_PORT && to.port() == HTTPS_PORT && to.encrypted();
+    return from.host().equalsIgnoreCase(to.host()) && (samePort || upgrade);
   }
 
   private static NodeUrl best(LeaderSearch.Result found, Request request) throws CommandException {

@@ -100,6 +100,10 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     return credentials.tls() != Credentials.Tls.OFF;
   }
 
+  AccessControl accessControl() {
+    return guard;
+  }
+
   ConnectionLimit connectionLimit() {
     return connectionLimit;
   }

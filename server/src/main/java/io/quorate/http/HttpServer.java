@@ -172,6 +172,7 @@ public final class HttpServer {
    *     routes
    */
   public void serve(Replica replica) {
+    pipeline.accessControl().identifyCluster(replica.node()::clusterId);
     Routes routes = routes(replica, options, credentials, budgets, forwarding);
     currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();

@@ -50,6 +50,11 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
+  public @Nullable String clusterId() {
+    return driver.clusterId();
+  }
+
+  @Override
   public void onReplicationProgress() {
     if (!loop.isShuttingDown()) {
       loop.execute(() -> core.peers().onIncomingTransfer(System.nanoTime()));

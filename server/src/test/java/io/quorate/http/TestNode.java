@@ -92,6 +92,11 @@ public class TestNode implements NodeServices {
   public void record(Event event) {}
 
   @Override
+  public @Nullable String clusterId() {
+    return null;
+  }
+
+  @Override
   public LeaderSearch leaderSearch() {
     return leaderSearch;
   }

@@ -220,6 +220,22 @@ final class CommandsTest {
   }
 
   @Test
+  void tokenDoesNotFollowARedirectToAnotherServer(@TempDir Path directory) throws IOException {
+    String elsewhere = url().replace("127.0.0.1", "localhost");
+    node.createContext(
+        "/old",
+        exchange -> {
+          exchange.getResponseHeaders().add("Location", elsewhere + "/v1/status");
+          exchange.sendResponseHeaders(308, -1);
+          exchange.close();
+        });
+    Path token = Files.writeString(directory.resolve("token"), "secret");
+    assertThat(run("promote", url() + "/old", "--token-file=" + token)).isEqualTo(1);
+    assertRefused("redirects to " + elsewhere, "give that URL");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
   void hostNameWithAnUnderscoreIsResolved() {
     assertThat(run("promote", "http://my_project_leader_1.invalid:8080")).isEqualTo(1);
     assertRefused("http://my_project_leader_1.invalid:8080 does not respond", "can resolve");

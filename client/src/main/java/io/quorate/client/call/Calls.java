@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /** Builds the calls that the blocking and the asynchronous API share. Thread-safe. */
 public final class Calls {
@@ -28,11 +29,13 @@ public final class Calls {
 
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final boolean idempotent;
-  private final Watermark watermark = new Watermark();
+  private final Watermark watermark;
 
   private final Function<DecodedResponse, WriteResult> writeResult = this::toWriteResult;
 
-  public Calls(boolean idempotent) {
+  /** The consumer gets each epoch that a response is the first to show, and must not block. */
+  public Calls(boolean idempotent, LongConsumer onNewEpoch) {
+    this.watermark = new Watermark(onNewEpoch);
     this.idempotent = idempotent;
   }
 

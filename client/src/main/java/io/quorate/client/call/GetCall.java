@@ -50,8 +50,10 @@ final class GetCall implements Call<Optional<KeyValue>> {
   @Override
   public Request request(Attempts attempts) {
     Request read =
-        minimum != null && attempts.isAtFollower()
-            ? request.withParameter("min_version", minimum.toString())
+        minimum != null && attempts.isAtFollower() && !attempts.route().leader()
+            ? request
+                .withParameter("consistency", "local")
+                .withParameter("min_version", minimum.toString())
             : request.withParameter("consistency", "confirmed");
     // A proxy may alter the entity tag, and a bare value could not be told from the proxy's own
     // page.

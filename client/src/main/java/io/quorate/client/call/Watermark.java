@@ -5,6 +5,7 @@ import io.quorate.client.http.JsonObject;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a follower must have, so that this client's reads never go back in time. Thread-safe. */
@@ -20,8 +21,18 @@ final class Watermark {
    */
   private final Set<String> leaderKeys = ConcurrentHashMap.newKeySet();
 
+  private final LongConsumer onNewEpoch;
+
+  Watermark(LongConsumer onNewEpoch) {
+    this.onNewEpoch = onNewEpoch;
+  }
+
   void advanceTo(Revision seen) {
-    newest.accumulateAndGet(seen, (one, other) -> one.isAfter(other) ? one : other);
+    Revision before =
+        newest.getAndAccumulate(seen, (one, other) -> one.isAfter(other) ? one : other);
+    if (seen.epoch() > before.epoch()) {
+      onNewEpoch.accept(seen.epoch());
+    }
   }
 
   /** Takes the response of a read that has found this key absent. */

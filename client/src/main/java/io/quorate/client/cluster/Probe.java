@@ -3,7 +3,6 @@ package io.quorate.client.cluster;
 import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
@@ -23,19 +22,26 @@ sealed interface Probe {
 
   static Probe of(Candidate candidate, Transport transport, Duration timeout) {
     NodeUrl url = candidate.url();
-    Request status = Request.get("/v1/status");
     try {
-      Response response =
-          candidate.isGiven()
-              ? transport.send(url, status, timeout)
-              : transport.sendAnonymously(url, status, timeout);
-      // A reported address gets the token only if a secured node listens there.
-      if (!candidate.isGiven()
-          && response.status() == 401
-          && response.header("WWW-Authenticate").contains("realm=\"quorate\"")) {
-        response = transport.send(url, status, timeout);
+      if (candidate.isGiven()) {
+        return of(candidate, transport.send(url, ReportedUrls.STATUS, timeout));
       }
-      return of(candidate, response);
+      Response anonymous = transport.sendAnonymously(url, ReportedUrls.STATUS, timeout);
+      boolean fromNode = anonymous.status() == 200 || anonymous.status() == 401;
+      if (!fromNode || !transport.credentials().hasToken()) {
+        return of(candidate, anonymous);
+      }
+      if (!ReportedUrls.namesCluster(anonymous, candidate.clusterId())) {
+        return new Failed(
+            url + " is not known to be a node of this cluster, so it gets no token",
+            Diagnosis.OTHER,
+            false);
+      }
+      return of(
+          candidate,
+          anonymous.status() == 200
+              ? anonymous
+              : transport.send(url, ReportedUrls.STATUS, timeout));
     } catch (IOException failed) {
       Diagnosis diagnosis = Diagnosis.of(failed);
       boolean permanent =

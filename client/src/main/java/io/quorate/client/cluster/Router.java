@@ -26,6 +26,12 @@ public final class Router {
   /** After this time, a request triggers a search in the background, which also finds new nodes. */
   private static final Duration REFRESH = Duration.ofSeconds(10);
 
+  /**
+   * Only an idle client has a route of this age. Another cluster may have taken over a reported
+   * address by then, so the token does not go there without a search.
+   */
+  private static final Duration MAX_REPORTED_AGE = REFRESH.multipliedBy(2);
+
   /** A {@link #provisional} route is first refreshed this soon. */
   private static final Duration FIRST_REFRESH = Duration.ofMillis(250);
 
@@ -122,10 +128,36 @@ public final class Router {
   /** What {@link #leader} would return without a search; null if it needs one. Never blocks. */
   public @Nullable Route knownLeader() {
     Route route = toLeader.get();
-    if (route != null) {
-      refreshIfOld(route);
+    if (route == null || System.nanoTime() - route.foundNanos() <= refreshNanos) {
+      return route;
     }
+    if (isTooOldForToken(route)) {
+      invalidate(route);
+      return null;
+    }
+    startRefresh(route);
     return route;
+  }
+
+  private boolean isTooOldForToken(Route route) {
+    return System.nanoTime() - route.foundNanos() > MAX_REPORTED_AGE.toNanos()
+        && transport.credentials().hasToken()
+        && !isGiven(route.url());
+  }
+
+  private boolean isGiven(NodeUrl url) {
+    return given.contains(Candidate.given(url));
+  }
+
+  /**
+   * A response has shown this epoch for the first time. A former leader forwards requests, so no
+   * failure would tell the client to leave it. Never blocks.
+   */
+  public void onEpoch(long epoch) {
+    Route route = toLeader.get();
+    if (route != null && route.epoch() < epoch) {
+      startRefresh(route);
+    }
   }
 
   /** As {@link #knownLeader}, for {@link #follower}. */
@@ -251,7 +283,8 @@ public final class Router {
     } catch (TimeoutException | ExecutionException noFollower) {
       found = leader.url();
     }
-    route = new Route(found, false, leader.epoch(), System.nanoTime());
+    boolean leads = leader.leader() && found.equals(leader.url());
+    route = new Route(found, leads, leader.epoch(), System.nanoTime());
     toFollower.set(route);
     return route;
   }
@@ -285,7 +318,11 @@ public final class Router {
 
   /** The reports of those followers that respond within a second. */
   public List<NodeReport> followersOf(NodeReport leader) throws InterruptedException {
-    return LeaderSearch.probeAll(transport, threads, leader.voterCandidates(), PROBE_TIMEOUT);
+    List<Candidate> voters =
+        leader.voterCandidates().stream()
+            .map(voter -> isGiven(voter.url()) ? Candidate.given(voter.url()) : voter)
+            .toList();
+    return LeaderSearch.probeAll(transport, threads, voters, PROBE_TIMEOUT);
   }
 
   private List<Candidate> candidates() {
@@ -300,10 +337,8 @@ public final class Router {
     return System.nanoTime() - route.foundNanos() > REFRESH.toNanos();
   }
 
-  private void refreshIfOld(Route route) {
-    if (System.nanoTime() - route.foundNanos() > refreshNanos
-        && refreshing.compareAndSet(false, true)
-        && !threads.tryStart("search", this::refresh)) {
+  private void startRefresh(Route route) {
+    if (refreshing.compareAndSet(false, true) && !threads.tryStart("search", this::refresh)) {
       postponeRefresh(route);
     }
   }

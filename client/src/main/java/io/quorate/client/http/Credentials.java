@@ -87,6 +87,11 @@ public final class Credentials {
     return token.current();
   }
 
+  /** Whether requests carry a token, now or once its source has one. */
+  public boolean hasToken() {
+    return token.hasSource() || !token.cached().isEmpty();
+  }
+
   /** Whether the token comes from a file or another source, and so can change. */
   public boolean hasTokenSource() {
     return token.hasSource();

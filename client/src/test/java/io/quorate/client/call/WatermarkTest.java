@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class WatermarkTest {
   @Test
   void tooManyAbsentKeysWithoutARevisionSendAllReadsToTheLeader() {
-    Watermark watermark = new Watermark();
+    Watermark watermark = new Watermark(epoch -> {});
     for (int i = 0; i < Watermark.MAX_LEADER_KEYS; i++) {
       assertThat(watermark.minimumFor("key" + i)).isEqualTo(Revision.NONE);
       watermark.onAbsent("key" + i, JsonObject.parse("{}".getBytes(UTF_8)));

@@ -11,6 +11,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.client.cluster.ReportedUrls;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.NotSentException;
@@ -23,6 +24,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -169,6 +173,24 @@ public final class HttpClient implements AutoCloseable {
     return CompletableFuture.supplyAsync(
         () -> execute(node, request, responseTimeout),
         task -> Threads.daemon("request", task).start());
+  }
+
+  /** Those URLs of a leader's followers that must not get this client's token. */
+  public List<NodeUrl> unverifiedFollowers(NodeStatus leader, Duration responseTimeout) {
+    Map<NodeUrl, CompletableFuture<Boolean>> safe = new LinkedHashMap<>();
+    for (NodeStatus.Follower follower : leader.followers()) {
+      safe.put(
+          follower.url(),
+          CompletableFuture.supplyAsync(
+              () ->
+                  ReportedUrls.isSafeToUse(
+                      transport, follower.url(), leader.clusterId(), responseTimeout),
+              task -> Threads.daemon("request", task).start()));
+    }
+    return safe.entrySet().stream()
+        .filter(check -> !check.getValue().join())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   @Override

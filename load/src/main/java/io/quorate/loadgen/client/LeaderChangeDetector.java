@@ -2,21 +2,16 @@ package io.quorate.loadgen.client;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Detects a change of leader during a measurement. */
 public final class LeaderChangeDetector {
   private final LeaderSearch search;
   private final LeaderSearch.Found measured;
-  private final List<NodeUrl> nodes;
 
   public LeaderChangeDetector(LeaderSearch search, LeaderSearch.Found measured) {
     this.search = search;
     this.measured = measured;
-    nodes = new ArrayList<>(List.of(measured.url()));
-    measured.status().followers().forEach(follower -> nodes.add(follower.url()));
   }
 
   /**
@@ -26,7 +21,7 @@ public final class LeaderChangeDetector {
     if (search.stillLeads(measured)) {
       return null;
     }
-    LeaderSearch.Found now = search.findOnce(nodes);
+    LeaderSearch.Found now = search.findOnce(search.nodesOf(measured));
     if (now == null || now.status().incarnation().equals(measured.status().incarnation())) {
       return null;
     }
@@ -46,7 +41,7 @@ public final class LeaderChangeDetector {
    */
   public NodeUrl currentLeader() {
     try {
-      return search.find("leader", nodes).url();
+      return search.find("leader", search.nodesOf(measured)).url();
     } catch (CommandException noLeader) {
       return measured.url();
     }

@@ -8,6 +8,7 @@ import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,15 @@ public final class LeaderSearch {
   boolean stillLeads(Found found) {
     NodeStatus now = new StatusReader(client).status(found.url());
     return now != null && now.isLeader() && now.incarnation().equals(found.status().incarnation());
+  }
+
+  /** This leader's URL, and those of its followers that may get the token. */
+  List<NodeUrl> nodesOf(Found leader) {
+    List<NodeUrl> nodes = new ArrayList<>();
+    leader.status().followers().forEach(follower -> nodes.add(follower.url()));
+    nodes.removeAll(client.unverifiedFollowers(leader.status(), RESPONSE_TIMEOUT));
+    nodes.add(0, leader.url());
+    return nodes;
   }
 
   private Result search(List<NodeUrl> nodes) {

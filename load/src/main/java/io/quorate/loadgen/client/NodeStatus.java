@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The part of {@code GET /v1/status} that the load generator uses.
  *
  * @param incarnation identifies one run of the node's process
+ * @param clusterId null until the nodes have agreed on one
  * @param leader the leader that the node reports, or null
  * @param zone empty if the node has none
  * @param durability null if the node does not report it
@@ -30,6 +31,7 @@ public record NodeStatus(
     String id,
     String incarnation,
     String role,
+    @MayBeAbsent @Nullable String clusterId,
     @MayBeAbsent @Nullable String leader,
     @MayBeAbsent String zone,
     String transport,

@@ -2,10 +2,15 @@ package io.quorate.loadgen.client;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
+import io.quorate.client.http.Threads;
 import io.quorate.command.CommandException;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status of nodes. */
@@ -58,19 +63,35 @@ public final class StatusReader {
     return response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
   }
 
-  /** Those of the nodes that do not respond to this machine. */
-  public List<NodeUrl> unreachable(List<NodeUrl> nodes) {
-    var pending =
-        nodes.stream()
-            .map(
-                node ->
-                    Map.entry(
-                        node, client.executeAsync(node, Request.get("/livez"), RESPONSE_TIMEOUT)))
-            .toList();
-    return pending.stream()
-        .filter(probe -> !probe.getValue().join().arrived())
-        .map(Map.Entry::getKey)
-        .toList();
+  /**
+   * A leader's streaming followers that do not respond to this machine, and any follower at whose
+   * URL a server responds that must not get the token.
+   */
+  public List<NodeUrl> unreachableFollowers(NodeStatus leader) {
+    Map<NodeStatus.Follower, CompletableFuture<Boolean>> responding = new LinkedHashMap<>();
+    leader.followers().forEach(follower -> responding.put(follower, responds(follower.url())));
+    List<NodeUrl> unverified = client.unverifiedFollowers(leader, RESPONSE_TIMEOUT);
+    List<NodeUrl> unreachable = new ArrayList<>();
+    responding.forEach(
+        (follower, responds) -> {
+          if (responds.join() ? unverified.contains(follower.url()) : follower.isStreaming()) {
+            unreachable.add(follower.url());
+          }
+        });
+    return unreachable;
+  }
+
+  private CompletableFuture<Boolean> responds(NodeUrl node) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            client.transport().sendAnonymously(node, Request.get("/livez"), RESPONSE_TIMEOUT);
+            return true;
+          } catch (IOException failed) {
+            return false;
+          }
+        },
+        task -> Threads.daemon("request", task).start());
   }
 
   /** Whether a node reports that it is ready; a leader does once it is serving. */

@@ -18,6 +18,7 @@ import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class AccessControl {
   private final BrowserPolicy browsers;
   private final HostPolicy hosts;
   private final AuthFailureThrottle throttle = new AuthFailureThrottle();
+  private volatile Supplier<@Nullable String> clusterId = () -> null;
 
   public AccessControl(Credentials credentials, AllowedOrigins origins) {
     this.unauthenticated = credentials.isUnsecured();
@@ -56,6 +58,14 @@ public final class AccessControl {
     if (!hasClientTokens) {
       hosts.onConnected(caller);
     }
+  }
+
+  /**
+   * Names this cluster in the 401 for a status. A client sends its token to a URL that another node
+   * has reported only after that, because the URL may lead to a node of another cluster.
+   */
+  public void identifyCluster(Supplier<@Nullable String> id) {
+    clusterId = id;
   }
 
   /**
@@ -115,11 +125,11 @@ public final class AccessControl {
       String missing = "this needs a node certificate or the cluster token";
       return login.isAuthenticated()
           ? forbidden(exchange, missing + ", and " + login.name() + " has a client token")
-          : unauthorized(exchange, missing, "");
+          : unauthorized(exchange, missing, "", null);
     }
-    Response missingRole = needs == Permission.NODE ? null : missingRole(exchange, needs.role());
-    if (missingRole != null) {
-      return missingRole;
+    if (needs != Permission.NODE && lacks(login, needs.role())) {
+      boolean isStatus = exchange.target().path().equals(Paths.STATUS);
+      return refusalOfRole(exchange, needs.role(), isStatus ? clusterId.get() : null);
     }
     if (login.isRestrictedToPrefix() && !isCovered(exchange, needs, login)) {
       return outsidePrefix(exchange);
@@ -130,14 +140,19 @@ public final class AccessControl {
 
   /** Returns the rejection of a caller who lacks this role; else null. */
   public static @Nullable Response missingRole(Exchange exchange, Role role) {
+    return lacks(exchange.login(), role) ? refusalOfRole(exchange, role, null) : null;
+  }
+
+  private static boolean lacks(Login login, Role role) {
+    return login.role().compareTo(role) < 0;
+  }
+
+  private static Response refusalOfRole(Exchange exchange, Role role, @Nullable String cluster) {
     Login login = exchange.login();
-    if (login.role().compareTo(role) >= 0) {
-      return null;
-    }
     String missing = "this needs the role " + role.label();
     return login.isAuthenticated()
         ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
-        : unauthorized(exchange, missing, LOST_IN_REDIRECT);
+        : unauthorized(exchange, missing, LOST_IN_REDIRECT, cluster);
   }
 
   /** Whether this is the container image's health check, which does not use TLS. */
@@ -157,13 +172,14 @@ public final class AccessControl {
   }
 
   private static Response unauthorized(
-      Exchange exchange, String needed, String adviceWithoutToken) {
+      Exchange exchange, String needed, String adviceWithoutToken, @Nullable String cluster) {
     String reason =
         exchange.login().equals(Login.UNKNOWN)
             ? "this node does not know the token"
             : "there is no token" + adviceWithoutToken;
+    Problem problem = Problem.of(ErrorCode.UNAUTHENTICATED, needed + ", and " + reason);
     return exchange
-        .refusal(Problem.of(ErrorCode.UNAUTHENTICATED, needed + ", and " + reason))
+        .refusal(cluster == null ? problem : problem.text("cluster_id", cluster))
         .with(hasBearerToken(exchange) ? BEARER_CHALLENGE : CHALLENGES);
   }
 

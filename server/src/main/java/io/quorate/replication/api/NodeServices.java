@@ -35,6 +35,9 @@ public interface NodeServices {
    */
   <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read);
 
+  /** The cluster's ID; null until it is binding. */
+  @Nullable String clusterId();
+
   /** Finds the cluster's leader. */
   LeaderSearch leaderSearch();
 
