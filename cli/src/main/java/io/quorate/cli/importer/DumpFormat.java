@@ -107,7 +107,8 @@ public enum DumpFormat {
     // A long value can hide a key that follows it.
     boolean entry =
         fields.contains("key") ? hasValue || own : hasValue && !complete && fields.size() == 1;
-    if (array || entry || fields.equals(Set.of("incomplete"))) {
+    boolean marker = fields.contains(DumpMarkers.FIELD) || fields.equals(Set.of("incomplete"));
+    if (array || entry || marker) {
       return QUORATE;
     }
     refuseResponses(fields, wrapsEntries);

@@ -47,6 +47,9 @@ public final class DumpParser {
     /** A listing has the fields epoch and version beside its revision; a rollback file does not. */
     boolean isListed;
 
+    /** Whether this is the first or last line of an export, whatever a filter has added to it. */
+    boolean isMarker;
+
     Draft(JsonLocation start) {
       this.start = start;
     }
@@ -60,6 +63,8 @@ public final class DumpParser {
   private final Settings settings;
   private final Spool spool;
   private final Tally tally;
+  private final DumpMarkers markers = new DumpMarkers();
+  private boolean isFirstObject = true;
   private long entries;
   private boolean hasValues;
 
@@ -75,8 +80,7 @@ public final class DumpParser {
       throws IOException, CommandException {
     BufferedReader text = TextInput.open(input);
     DumpFormat format = settings.format() == null ? DumpFormat.detect(text) : settings.format();
-    DumpMarkers markers = new DumpMarkers(text);
-    JsonInput in = new JsonInput(markers);
+    JsonInput in = new JsonInput(text);
     DumpParser parser = new DumpParser(in, settings, spool, tally);
     try {
       switch (format) {
@@ -88,7 +92,7 @@ public final class DumpParser {
     } catch (JsonProcessingException invalid) {
       throw in.syntaxError(invalid);
     }
-    markers.requireComplete();
+    parser.markers.requireComplete();
   }
 
   /** Reads to the end of the current array, or of the input. */
@@ -102,6 +106,7 @@ public final class DumpParser {
       in.require(JsonToken.START_OBJECT, "an object with a key and a value");
       Draft entry = new Draft(in.location());
       Set<String> seen = new HashSet<>();
+      boolean onlyNulls = true;
       while (in.nextField()) {
         // PowerShell and Consul's HTTP API capitalize the names.
         String name = in.name().toLowerCase(Locale.ROOT);
@@ -109,12 +114,19 @@ public final class DumpParser {
           throw in.error("the field '" + name + "' is repeated; give each key its own object");
         }
         if (!in.is(JsonToken.VALUE_NULL)) {
+          onlyNulls = false;
           fields.read(name, entry);
         }
       }
-      hasValues |= entry.value != null;
-      entry.value = entry.value == null ? defaultValue : entry.value;
-      add(entry);
+      if (onlyNulls && seen.contains("key")) {
+        entry.isMarker = markers.acceptNulls(isFirstObject);
+      }
+      isFirstObject = false;
+      if (!entry.isMarker) {
+        hasValues |= entry.value != null;
+        entry.value = entry.value == null ? defaultValue : entry.value;
+        add(entry);
+      }
     }
   }
 
@@ -143,6 +155,10 @@ public final class DumpParser {
       case "epoch", "version" -> {
         entry.isListed = true;
         in.skip();
+      }
+      case DumpMarkers.FIELD -> {
+        markers.read(in);
+        entry.isMarker = true;
       }
       case "incomplete" -> throw in.error("the export failed at this point; run it again");
       default ->
@@ -298,7 +314,8 @@ public final class DumpParser {
     }
     if (entry.value == null) {
       throw JsonInput.error(
-          entry.start, "the entry has no value; add one, or use export or list --json --values");
+          entry.start,
+          "the entry has no value; add one, use export or list --json --values, or begin your jq filter with select(.key)");
     }
     if (!entry.lease.isEmpty() && entry.expiresAtMillis != DumpEntry.NEVER) {
       throw JsonInput.error(

@@ -179,7 +179,7 @@ final class DumpParserTest {
     assertThat(tally.get(Tally.Count.INVALID)).isOne();
   }
 
-  /** Each character is a line: a marker for a bracket, and else a key. */
+  /** Each character is a line: a marker, a marker as jq filters leave it, or a key. */
   private static String export(String shape) {
     return shape
         .chars()
@@ -188,22 +188,31 @@ final class DumpParserTest {
                 switch (line) {
                   case '[' -> DumpMarkers.BEGIN;
                   case ']' -> DumpMarkers.END;
+                  case '(' -> "{'quorate_export':'begin','key':'added/'}";
+                  case ')' -> "{'quorate_export':'end','key':'added/'}";
+                  case '_' -> "{'key':null,'value':null}";
                   default -> "{'key':'" + (char) line + "','value':''}";
                 })
         .collect(Collectors.joining("~"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[ab]", "ab", "[a][b]", "[][ab]", "][ab", "ab]"})
+  @ValueSource(strings = {"[ab]", "ab", "[a][b]", "[][ab]", "][ab", "ab]", "(ab)", "_ab_"})
   void wholeFilteredJoinedOrSortedExportIsRead(String shape) throws Exception {
     assertThat(pairs(export(shape))).isEqualTo("a= b=");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[", "[a", "[ab", "[a[b]", "[a][b"})
+  @ValueSource(strings = {"[", "[a", "[ab", "[a[b]", "[a][b", "(a", "_a"})
   void exportThatIsCutOffBetweenLinesIsRefused(String shape) {
     assertThatThrownBy(() -> parse(export(shape))).hasMessageContaining("cut off");
     assertThatThrownBy(() -> parse(export(shape) + "~")).hasMessageContaining("cut off");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a_", "___", "_a_b_"})
+  void nullsThatCannotBeMarkersAreRefused(String shape) {
+    assertThatThrownBy(() -> parse(export(shape))).hasMessageContaining("no key");
   }
 
   @Test

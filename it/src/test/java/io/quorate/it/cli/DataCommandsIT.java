@@ -62,8 +62,7 @@ final class DataCommandsIT {
     var terminal =
         new Terminal(in, out, new PrintStream(out, true, StandardCharsets.UTF_8), variables());
     int actual = CommandRunner.run("help", terminal, command.split(" ", -1));
-    // An export ends in a line of whitespace.
-    String printed = out.toString(StandardCharsets.UTF_8).replaceFirst("\\R\\z", "");
+    String printed = out.toString(StandardCharsets.UTF_8).strip();
     assertThat(actual).as("%s", printed).isEqualTo(status);
     return printed;
   }

@@ -16,7 +16,7 @@ final class States {
   private States() {}
 
   static Map<String, Value> exportedBy(CommandRun export) {
-    return of(Commands.rows(export).stream().filter(JsonNode::isObject).toList());
+    return of(Commands.rows(export).stream().filter(row -> row.has("key")).toList());
   }
 
   /** The confirmed state of the node's cluster, which must fit on one page. */
