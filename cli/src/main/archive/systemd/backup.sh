@@ -20,5 +20,12 @@ cd "${BACKUP_DIR:-/backups}"
 # Left by a job that was killed.
 find . -maxdepth 1 -name 'quorate-*.unfinished' -mmin +60 -delete
 file=$NAME-$(date -u +%Y%m%dT%H%M%SZ).snapshot
-quorate backup --json --timeout 1m "$file"
+# An image of 1.6 saves an outdated backup and exits with 0.
+report=$(quorate backup --json --timeout 1m "$file")
+if [[ $report == *'"may_be_behind":true'* ]]; then
+  rm -- "$file"
+  echo "discarded the backup: it could lack confirmed writes, and would displace one that has them" >&2
+  exit 1
+fi
+echo "$report"
 printf '%s\n' "$NAME"-????????T??????Z.snapshot | head -n "-$KEEP" | xargs -r rm -v --
