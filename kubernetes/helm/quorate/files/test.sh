@@ -20,9 +20,4 @@ quorate put --w $((REPLICAS - 1)) --ttl 5m "helm-test/$value" "$value"
 quorate delete "helm-test/$value"
 response=$(get /v1/convergence) || true
 echo "${response##*$'\r\n'}"
-case $response in
-  *'{"converged":true'*) ;;
-  *'{"converged":null'*'"writes are still in progress"'* | *'{"converged":null'*'not compared while writes go on'*)
-    echo "all nodes have the test's write, but their digests were NOT compared: releases up to 1.4 need a pause in the writes" ;;
-  *) exit 1 ;;
-esac
+[[ $response == *'{"converged":true'* ]]

@@ -67,7 +67,7 @@ final class ArchitectureTest {
           "io.quorate.log",
           "io.quorate.log.offline",
           "io.quorate.log.directory",
-          "io.quorate.log.legacy",
+          "io.quorate.log.migration",
           "io.quorate.log.recovery",
           "io.quorate.log.snapshot",
           "io.quorate.log.segment",

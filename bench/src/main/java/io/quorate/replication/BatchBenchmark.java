@@ -22,7 +22,6 @@ import io.quorate.core.message.Responder;
 import io.quorate.jmh.Expect;
 import io.quorate.jmh.LoopThreads;
 import io.quorate.peer.format.Bytes;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.link.BatchEncoder;
@@ -98,14 +97,10 @@ public class BatchBenchmark {
             new Responder(PROCESS, Holdings.through(LEADERSHIP, mutations), LEADERSHIP, 0),
             new VersionRanges().add(1, mutations));
     encodedAppend = ByteBufAllocator.DEFAULT.directBuffer();
-    ReplicationFormat.writeAppendHead(
-        encodedAppend, Formats.SUPPORTED.newest(), new Append(LEADERSHIP, PROCESS, 0, 0, batch));
+    ReplicationFormat.writeAppendHead(encodedAppend, new Append(LEADERSHIP, PROCESS, 0, 0, batch));
     Bytes.writeMutations(encodedAppend, batch);
     encodedReply = ByteBufAllocator.DEFAULT.directBuffer();
-    ReplyFormat.write(
-        encodedReply,
-        Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
+    ReplyFormat.write(encodedReply, new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
 
     List<Mutation> read = decode().mutations();
     Expect.equal(mutations, read.size());
@@ -147,10 +142,7 @@ public class BatchBenchmark {
   @Benchmark
   public int encodeReply() {
     ByteBuf encoded = ByteBufAllocator.DEFAULT.buffer();
-    ReplyFormat.write(
-        encoded,
-        Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
+    ReplyFormat.write(encoded, new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
     int bytes = encoded.readableBytes();
     encoded.release();
     return bytes;

@@ -2,7 +2,6 @@ package io.quorate.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.LeaderFixture;
@@ -20,12 +19,10 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.peer.convergence.Convergence;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.link.BatchEncoder;
 import io.quorate.peer.link.BatchLane;
 import io.quorate.peer.link.FlushScheduler;
-import io.quorate.peer.link.FormatNegotiator;
 import io.quorate.peer.link.InjectedDelay;
 import io.quorate.peer.link.LanePriority;
 import io.quorate.peer.link.NetworkRoundTrip;
@@ -94,7 +91,7 @@ public final class LoopbackLeader implements LeaderReplica {
   private final class Peer {
     private final int follower;
     private final BatchLane lane;
-    private final FormatNegotiator format = new FormatNegotiator();
+    private ReplyFormat.SentReply<?> lastReply = ReplyFormat.NONE;
 
     /** By the number of mutations, less one. */
     private final List<VersionedBytes> replies = new ArrayList<>();
@@ -114,7 +111,6 @@ public final class LoopbackLeader implements LeaderReplica {
               encoder,
               delay,
               new SendWindow(new NetworkRoundTrip(), delay, 1),
-              Formats.SUPPORTED::newest,
               this::send,
               failure -> {
                 throw new IllegalStateException(failure);
@@ -144,8 +140,8 @@ public final class LoopbackLeader implements LeaderReplica {
       inFlight = null;
       ByteBuf body = replies.get((int) (appended - acknowledged) - 1).from(acknowledged + 1);
       acknowledged = appended;
-      Reply reply =
-          format.read(HttpResponseStatus.OK.code(), body, ReplyFormat.Kind.APPEND).reply();
+      lastReply = ReplyFormat.read(body, ReplyFormat.Kind.APPEND, lastReply);
+      Reply reply = lastReply.reply();
       long now = System.nanoTime();
       fixture.leader().replicator().onAppendReply(follower, reply, now);
       batch.onResponse(now);

@@ -18,9 +18,7 @@ import io.quorate.core.message.LeaderHeartbeat.Mandate;
 import io.quorate.core.message.LeaderHeartbeat.Origin;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.Responder;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplyFormat;
@@ -52,9 +50,7 @@ public final class PeerMessages {
             ProcessIdentity.NONE,
             new SharedSettings(1, 0));
     ReplicationFormat.writeHeartbeat(
-        body,
-        Formats.SUPPORTED.newest(),
-        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0, MemberSupport.GRACE));
+        body, new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0));
     return request(ReplicationFormat.HEARTBEAT, body);
   }
 
@@ -62,8 +58,7 @@ public final class PeerMessages {
   public static VersionedBytes append(ProcessIdentity process, int mutations) {
     List<Mutation> batch = puts(VersionedBytes.MARKER, mutations);
     ByteBuf body = Unpooled.buffer();
-    ReplicationFormat.writeAppendHead(
-        body, Formats.SUPPORTED.newest(), new Append(LEADERSHIP, process, 0, 0, batch));
+    ReplicationFormat.writeAppendHead(body, new Append(LEADERSHIP, process, 0, 0, batch));
     Bytes.writeMutations(body, batch);
     return new VersionedBytes(request(ReplicationFormat.APPEND, body), mutations, mutations);
   }
@@ -78,10 +73,7 @@ public final class PeerMessages {
                 like.process(), Holdings.through(like.leadership(), last), like.leadership(), 0),
             acknowledged);
     ByteBuf body = Unpooled.buffer();
-    ReplyFormat.write(
-        body,
-        Formats.SUPPORTED.newest(),
-        new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
+    ReplyFormat.write(body, new ReplyFormat.SentReply<>(reply, "f0:8080", 0, null, null));
     return new VersionedBytes(body, mutations, 4);
   }
 
@@ -99,7 +91,7 @@ public final class PeerMessages {
         "POST /v1/replication/"
             + path
             + " HTTP/1.1\r\nhost: 127.0.0.1:8080\r\ncontent-type: application/octet-stream"
-            + "\r\ncontent-length: "
+            + "\r\nquorate-cluster: 0\r\ncontent-length: "
             + body.readableBytes()
             + "\r\n\r\n";
     return Unpooled.wrappedBuffer(Unpooled.copiedBuffer(head, StandardCharsets.US_ASCII), body);

@@ -20,11 +20,6 @@ record NodeHealth(ClusterStatus.Node node) {
     return known && node.lag().isPresent() ? Long.toString(node.lag().getAsLong()) : "-";
   }
 
-  /** Omits the failed system call and its errno, which leaders before release 1.1 report. */
-  String problem() {
-    return node.problem().replaceFirst(": \\w+\\(\\.\\.\\) failed.*", "");
-  }
-
   /** A learner that is catching up does not degrade the cluster, because no quorum counts on it. */
   boolean isDegraded() {
     boolean current = node.state().equals("serving") || node.state().equals("streaming");
@@ -44,7 +39,9 @@ record NodeHealth(ClusterStatus.Node node) {
     return node.id()
         + " is "
         + state().replace('_', ' ')
-        + (problem().isEmpty() ? "" : (" and " + problem()).replace(" and is unreachable:", ":"));
+        + (node.problem().isEmpty()
+            ? ""
+            : (" and " + node.problem()).replace(" and is unreachable:", ":"));
   }
 
   private static String describe(ClusterStatus.Downtime downtime) {

@@ -92,7 +92,7 @@ final class StatusCommand extends ClientCommand {
     }
     if (!status.uninspected().isEmpty()) {
       terminal.println(
-          "\nNot checked for problems of their own, because they are out of reach from here, or too old: "
+          "\nNot checked for problems of their own, because they are out of reach from here: "
               + Formats.escaped(String.join(", ", status.uninspected())));
     }
   }
@@ -107,7 +107,7 @@ final class StatusCommand extends ClientCommand {
     column(table, "STATE", node -> new NodeHealth(node).state());
     column(table, "LAG", node -> new NodeHealth(node).lag());
     column(table, "URL", ClusterStatus.Node::url);
-    column(table, "PROBLEM", node -> new NodeHealth(node).problem());
+    column(table, "PROBLEM", ClusterStatus.Node::problem);
     for (String line : table.text(2)) {
       terminal.println(line);
     }

@@ -31,7 +31,7 @@ final class StatusCommandTest {
         "'probing','down_ms':300000 | down for 5 min or more - | 1",
         "'probing','down_ms':null,'starting':true,'problem':'loads' | starting - loads | 1",
         "'probing','down_ms':null,'problem':'is full' | excluded - is full | 1",
-        "'probing','problem':'is gone: connect(..) failed with error(-111)' | down - is gone | 1",
+        "'probing','problem':'is gone' | down - is gone | 1",
       })
   void followerIsDescribedAndChecked(String state, String row, int exit) throws IOException {
     String status =

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects messages from other clusters and from disks at the wrong address, and runs the agreement
  * on the {@link ClusterIdentity}. Links pass every message through the guard before the rest of the
- * core sees it. A null header means that the sender runs release 0.1 or 0.2. Owned by {@link Node}.
+ * core sees it. Owned by {@link Node}.
  */
 public final class ClusterIdGuard {
 
@@ -115,13 +115,8 @@ public final class ClusterIdGuard {
    *
    * @return why the request is refused, worded to follow this node's name; null if it is accepted
    */
-  public @Nullable String checkRequest(@Nullable ClusterHeader sender) {
+  public @Nullable String checkRequest(ClusterHeader sender) {
     ClusterIdentity own = stored.get();
-    if (sender == null) {
-      return own.backup() == null || own.isBinding()
-          ? null
-          : "was restored from a backup, and cannot tell whether a node of an earlier release was: start all restored nodes with one release";
-    }
     String conflict = ClusterConflict.of(responseHeader(), sender);
     if (conflict != null
         && own.isFreshlyRestored()
@@ -141,14 +136,12 @@ public final class ClusterIdGuard {
    *
    * @return why the heartbeat is refused, worded to follow this node's name; null if it is accepted
    */
-  public @Nullable String checkMembership(
-      @Nullable ClusterHeader sender, Membership theirs, long nowNanos) {
+  public @Nullable String checkMembership(ClusterHeader sender, Membership theirs, long nowNanos) {
     if (settings.durable() && state.isUninitialised()) {
       return checkWhileEmpty(sender, theirs, nowNanos);
     }
     Membership ours = state.membership();
-    if (sender == null
-        || sender.enteredEpoch() > 0
+    if (sender.enteredEpoch() > 0
         || ours == null
         || !hasOwnDisk()
         || ours.config().epoch() > 0
@@ -167,10 +160,8 @@ public final class ClusterIdGuard {
   }
 
   /** Records a member of an existing cluster, and refuses an empty candidate that ignores one. */
-  private @Nullable String checkWhileEmpty(
-      @Nullable ClusterHeader sender, Membership theirs, long nowNanos) {
-    boolean isMember = sender == null ? theirs.config().epoch() > 0 : sender.enteredEpoch() > 0;
-    if (isMember) {
+  private @Nullable String checkWhileEmpty(ClusterHeader sender, Membership theirs, long nowNanos) {
+    if (sender.enteredEpoch() > 0) {
       long expiryNanos = nowNanos + CONTACT_TIMEOUTS * settings.limits().linkTimeoutNanos();
       stored.existingCluster().onContact(theirs, expiryNanos);
       return null;
@@ -206,15 +197,12 @@ public final class ClusterIdGuard {
   }
 
   /** Called after the core has handled a heartbeat: a follower adopts its leader's identity. */
-  public void onHeartbeat(@Nullable ClusterHeader sender, Leadership leadership) {
+  public void onHeartbeat(ClusterHeader sender, Leadership leadership) {
     boolean follows =
         leadership.epoch() > 0
             && !roles.current().isLeader()
             && state.votedFor().equals(leadership);
-    if (follows
-        && sender != null
-        && sender.identity().id() != 0
-        && !responseHeader().identity().isBinding()) {
+    if (follows && sender.identity().id() != 0 && !responseHeader().identity().isBinding()) {
       stored.set(sender.identity());
     }
   }
@@ -225,11 +213,7 @@ public final class ClusterIdGuard {
    * @return why the response must be dropped, worded to follow the peer's name; null if it is
    *     accepted
    */
-  public @Nullable String checkResponse(int peer, @Nullable ClusterHeader responder, Reply reply) {
-    ClusterHeader theirs =
-        responder != null
-            ? responder
-            : new ClusterHeader(ClusterIdentity.NONE, reply.leadership().epoch(), false, "");
+  public @Nullable String checkResponse(int peer, ClusterHeader theirs, Reply reply) {
     String conflict =
         ClusterConflict.of(theirs, new ClusterHeader(requestIdentity(), enteredEpoch(), false, ""));
     if (conflict != null) {
@@ -260,7 +244,7 @@ public final class ClusterIdGuard {
 
   /**
    * Runs after each step. A serving leader makes its proposal binding once enough followers have
-   * stored it. Followers that run release 0.1 or 0.2 replicate, but store no identity.
+   * stored it.
    */
   void advance() {
     if (stored.get().isBinding()

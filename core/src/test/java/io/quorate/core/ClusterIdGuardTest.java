@@ -50,12 +50,6 @@ final class ClusterIdGuardTest {
   }
 
   @Test
-  void restoredNodeRefusesANodeWithoutHeader() {
-    state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
-    assertThat(startFirstNode().guard().checkRequest(null)).contains("was restored from a backup");
-  }
-
-  @Test
   void differentListIsRefusedUnlessItComesFromAMembershipChange() {
     var configured = new Membership(List.of("http://n1", "http://n0", "http://n3"), 1, 1, 0, 0);
     var changed =

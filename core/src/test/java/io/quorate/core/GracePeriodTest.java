@@ -5,11 +5,9 @@ import static io.quorate.core.ScriptedCluster.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
@@ -185,18 +183,6 @@ final class GracePeriodTest {
     run(1_000);
     assertThat(store.keys()).isEqualTo(100);
     assertThat(store.expiries().anyDueWithGrace(timeMillis())).isFalse();
-  }
-
-  @Test
-  void graceIsRefusedUntilAllMembersSupportIt() {
-    cluster.leader.state().setMemberSupport(MemberSupport.SEQUENCES);
-    assertThat(cluster.write(1, LATE, lease("lease")).refusals)
-        .extracting(Refusal::kind)
-        .containsExactly(Refusal.Kind.UNSUPPORTED);
-    cluster.leader.state().setMemberSupport(MemberSupport.GRACE);
-    write(lease("lease"));
-    cluster.leader.state().setMemberSupport(MemberSupport.NONE);
-    write(lease("lease"));
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.queue.WaitingWrite;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayDeque;
@@ -35,7 +34,6 @@ final class HandoverTest extends NoOpOutbox {
 
   @Test
   void releaseAndGrantTravelTogetherAndARenewalLeavesAtOnce() {
-    leader.state().setMemberSupport(MemberSupport.GRACE);
     for (int round = 0; round < 5; round++) {
       nowNanos += 1_000;
       leader.tick(nowNanos);

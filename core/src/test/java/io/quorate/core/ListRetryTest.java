@@ -15,7 +15,6 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.WriteRequest.Idempotency;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,25 +61,23 @@ final class ListRetryTest {
   }
 
   @Test
-  void memberWithoutDigestsKeepsRetriesWorkingAndSumsPrivate() {
-    cluster.leader.state().setMemberSupport(MemberSupport.GRACE);
-    send("", put("a/k"), ADD);
+  void storedReceiptWithoutDigestsKeepsRetriesWorkingAndSumsPrivate() {
+    List<Change> items = List.of(put("a/k"), ADD);
+    Idempotency id = id("id", "", items);
+    cluster.list(1, new Idempotency(id.id(), id.fingerprint(), id.timeMillis(), null), items);
 
-    assertThat(cluster.leader.state().requiredSupport()).isEqualTo(MemberSupport.GRACE);
     assertReplayed(send("", put("a/k"), NOTHING));
     assertRefused(send("b/", NOTHING, NOTHING), Refusal.Kind.OTHER_PAYLOAD);
     assertRefused(send("", NOTHING), Refusal.Kind.OTHER_PAYLOAD);
   }
 
   @Test
-  void digestsExcludeOlderMembersButStayOutOfBackups() {
+  void backupHasTheDigests() {
     send("", put("a/k"), ADD);
 
-    assertThat(cluster.leader.state().requiredSupport()).isEqualTo(MemberSupport.ITEM_DIGESTS);
     assertThat(cluster.leader.store().copy(Long.MAX_VALUE))
         .toIterable()
-        .anyMatch(mutation -> mutation.attributes().hasResults())
-        .noneMatch(mutation -> mutation.attributes().hasItemDigests());
+        .anyMatch(mutation -> mutation.attributes().hasItemDigests());
   }
 
   @Test

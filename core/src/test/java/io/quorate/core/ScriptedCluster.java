@@ -14,7 +14,6 @@ import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Entry;
 import java.util.ArrayDeque;
@@ -70,7 +69,6 @@ public final class ScriptedCluster extends NoOpOutbox {
     }
     limits.linkTimeoutNanos(LINK_TIMEOUT_NANOS).heartbeatNanos(10 * MILLI, 10 * MILLI);
     leader = Cores.leader(names, 1, limits.make(), this);
-    leader.state().setMemberSupport(MemberSupport.ITEM_DIGESTS);
     run(50 * MILLI);
   }
 

@@ -317,14 +317,8 @@ final class RareMutantsTest {
               "state.descendsFrom(other.leadership())",
               "other.isEmpty()"),
           Mutant.of(
-              "a restored node accepts a node without a cluster header",
-              "ClusterIdGuardTest#restoredNodeRefusesANodeWithoutHeader",
-              "ClusterIdGuard.java",
-              "own.backup() == null || own.isBinding()",
-              "true"),
-          Mutant.of(
               "a follower merges data of another leadership",
-              "survivor-keeps-its-data.txt",
+              "follower.LostElectionTest#nodeWithDataDoesNotFollowANewerLeaderThatWasNotElected",
               "Follower.java",
               "(newer && (heartbeat.elected() || state.isEmpty()))",
               "newer"),

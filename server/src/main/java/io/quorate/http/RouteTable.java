@@ -31,7 +31,6 @@ import io.quorate.http.keys.list.LeaderKeyList;
 import io.quorate.http.keys.read.FollowerRead;
 import io.quorate.http.keys.read.LeaderRead;
 import io.quorate.http.keys.read.ReadAtLeader;
-import io.quorate.http.keys.write.FollowerPut;
 import io.quorate.http.keys.write.LeaderWrite;
 import io.quorate.http.keys.write.WriteReports;
 import io.quorate.http.metrics.MetricsAction;
@@ -192,13 +191,7 @@ final class RouteTable {
             reconfiguring
                 ? readAtLeader
                 : unlessRemoved.apply(new FollowerKeyList(follower, readAtLeader)))
-        .withBody(
-            HttpMethod.PUT,
-            Paths.KEYS,
-            Permission.WRITE_KEY,
-            new FollowerPut(follower, toLeader),
-            maxBodyBytes,
-            bodies)
+        .withBody(HttpMethod.PUT, Paths.KEYS, Permission.WRITE_KEY, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.DELETE, Paths.KEY_LIST, Permission.WRITE_KEYS, toLeader)

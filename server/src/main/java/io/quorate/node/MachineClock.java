@@ -138,10 +138,8 @@ final class MachineClock implements WallClock {
   public void save(long clusterMillis, long measuredAheadMillis, boolean hasExpiringValues) {
     long now = System.nanoTime();
     hasHadExpiringValues |= hasExpiringValues;
-    long aheadMillis =
-        hasHadExpiringValues
-            ? measuredAheadMillis
-            : 0; // with 0, earlier releases can open the directory
+    // Only expiring values depend on the offset.
+    long aheadMillis = hasHadExpiringValues ? measuredAheadMillis : 0;
     boolean wasStepped = Math.abs(aheadMillis - storedAheadMillis) >= MIN_STEP_MILLIS;
     if (directory == null
         || (hasStored && !wasStepped && now - storedAtNanos < STORE_INTERVAL_NANOS)) {

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.cluster.Failover;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.ClusterStore;
 import io.quorate.log.Log;
@@ -12,7 +11,6 @@ import io.quorate.log.LogThreads;
 import io.quorate.log.SnapshotTrigger;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.LogSeal;
-import io.quorate.log.directory.ReleasesFile;
 import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.directory.VariablesFile;
 import io.quorate.log.recovery.LogCompaction;
@@ -170,15 +168,8 @@ record NodeStorage(
       } else {
         LOG.info("{}: {}", directory.name(), recovered.text());
       }
-      if (!directory.hasSequences()) {
-        // Release 1.0 may have restored slots from a backup. They must not exclude its nodes.
-        state.store().clientSlots().clear();
-      }
       state.attach(log);
-      Background writer = new Background("releases");
-      state.attachMemberSupport(
-          ReleasesFile.read(directory),
-          support -> writer.call(Executors.callable(() -> storeReleases(directory, support))));
+      log.migrate(state);
       state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       LogThreads threads = new LogThreads(log, loop);
       SnapshotTrigger snapshots = SnapshotTrigger.attach(log, state, threads::beginSnapshot);
@@ -243,17 +234,6 @@ record NodeStorage(
     return Failover.inherited(
         directory.automaticFailover(),
         automatic -> writer.call(Executors.callable(() -> storeFailover(directory, automatic))));
-  }
-
-  private static void storeReleases(DataDirectory directory, MemberSupport support) {
-    try {
-      ReleasesFile.write(directory, support);
-    } catch (IOException failed) {
-      LOG.warn(
-          "cannot store the members' releases in {}: {}",
-          directory.name(),
-          FileFailure.describe(failed));
-    }
   }
 
   private static void storeFailover(DataDirectory directory, boolean automatic) {

@@ -4,7 +4,6 @@ import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.store.Store;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.HealthProblem;
@@ -98,13 +97,6 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
   @Override
   public @Nullable Membership membership() {
     return membership;
-  }
-
-  @Override
-  public boolean leaderLacksLeases() {
-    return !reconfiguring
-        && leaderUrl().isPresent()
-        && driver.requests().leaderFormat() < Formats.FIRST_WITH_SEQUENCES;
   }
 
   /** A slow disk alone leaves a follower ready. But it may be why the node is not. */

@@ -12,6 +12,7 @@ import io.quorate.core.view.FollowerView;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.core.view.WriteView;
+import io.quorate.peer.format.Formats;
 import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -262,7 +263,7 @@ final class LeaderReports {
               link.roundTrip(),
               link.networkRoundTripNanos(),
               link.sentBytes(),
-              contactNanos == null ? null : (Integer) link.format(),
+              contactNanos == null ? null : (Integer) Formats.CURRENT,
               view.learner()));
     }
     return followers;
@@ -340,20 +341,6 @@ final class LeaderReports {
       return "several nodes have this NODE_ID; name the node by its URL";
     }
     return withValidNames("no node of this cluster has this id or URL");
-  }
-
-  /**
-   * An error message that names a connected follower whose release does not support membership
-   * changes; null if there is none.
-   */
-  @Nullable String outdatedFollowerMessage(long nowNanos) {
-    for (int follower = 0; follower < links.size(); follower++) {
-      FollowerLink link = links.get(follower);
-      if (leader.followers().isConnected(follower, nowNanos) && !link.supportsMembershipChanges()) {
-        return link.nodeId() + " is of an earlier release: upgrade all nodes first";
-      }
-    }
-    return null;
   }
 
   /** The error message for a name that identifies no single follower. */

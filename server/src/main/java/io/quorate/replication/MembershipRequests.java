@@ -49,9 +49,7 @@ final class MembershipRequests {
     }
     MembershipChangeRequest request =
         new MembershipChangeRequest(add == null ? null : add.toString(), removedUrl);
-    String outdated = reports.outdatedFollowerMessage(now);
-    String rejection =
-        outdated == null ? driver.core().operator().rejection(request, now) : outdated;
+    String rejection = driver.core().operator().rejection(request, now);
     if (rejection != null && areFollowersReconnecting(now)) {
       driver
           .loop()

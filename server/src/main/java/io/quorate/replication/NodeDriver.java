@@ -511,9 +511,7 @@ public final class NodeDriver {
             ? candidate.election().preVoteStatus()
             : null,
         clusterId(),
-        slots.limit() > 0 && state.allowsSequences(),
-        state.allowsTransactions(),
-        state.allowsLists());
+        slots.limit() > 0);
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {

@@ -19,7 +19,6 @@ import io.quorate.peer.convergence.DigestFormat;
 import io.quorate.peer.convergence.Digests;
 import io.quorate.peer.convergence.LocalReplica;
 import io.quorate.peer.format.ArrivalsFormat;
-import io.quorate.peer.format.Bytes;
 import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.format.ReplicationFormat;
@@ -57,9 +56,6 @@ final class PeerRequestDispatcher {
 
   /** The leader that last made contact; null before the first. Written by the loop. */
   private volatile @Nullable LeaderInfo leader;
-
-  /** The message format of that leader. */
-  private volatile int leaderFormat = Formats.SUPPORTED.newest();
 
   /** The last cluster header, as text and parsed. Cached because nearly all requests repeat it. */
   private String lastHeaderText = "";
@@ -112,6 +108,18 @@ final class PeerRequestDispatcher {
     assert loop.inEventLoop();
     long now = System.nanoTime();
     try {
+      Formats theirs = formats == null ? Formats.SUPPORTED : Formats.parse(formats);
+      if (!theirs.isCompatible()) {
+        return unsupported(theirs, now);
+      }
+      if (cluster == null) {
+        problems.report(
+            "a peer that contacted this node sends no cluster header: check the proxy in between;"
+                + " if the peer is of release 0.1, "
+                + Formats.UPGRADE_STEPS,
+            now);
+        return empty(400);
+      }
       ClusterHeader sender = parse(cluster);
       String conflict = checkCluster(sender);
       if (conflict != null) {
@@ -121,16 +129,7 @@ final class PeerRequestDispatcher {
         // Its replies would wait for the disk forever.
         return misdirected("has lost files of its DATA_DIR: rebuild it", now);
       }
-      Responder responder =
-          new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
-      int required = Formats.requiredToLead(core.state());
-      if (responder.isElectionRequest
-          && Formats.SUPPORTED.oldest() < required
-          && responder.format < required) {
-        return misdirected(
-            "has a quorum policy or other state that earlier releases would ignore: upgrade all nodes",
-            now);
-      }
+      Responder responder = new Responder(ReplicationFormat.isElectionRequest(path));
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
@@ -169,25 +168,12 @@ final class PeerRequestDispatcher {
         case DigestFormat.DIGESTS -> {
           return digests.serveSums();
         }
-        case DigestFormat.BUCKET -> {
-          return digests.serveBucket(Bytes.need(body, 1).readUnsignedByte());
-        }
         default -> {
           return empty(404);
         }
       }
       afterRequest.run();
       return responder.response;
-    } catch (Formats.UnsupportedFormatException otherRelease) {
-      if (formats == null) {
-        return refused(otherRelease);
-      }
-      problems.report(
-          "a peer that contacted this node " + Formats.incompatibilityMessage(formats), now);
-      ByteBuf ours = Unpooled.buffer();
-      Formats.SUPPORTED.write(ours);
-      return CompletableFuture.completedStage(
-          new ReplicationResponse(Formats.UNSUPPORTED_STATUS, ours));
     } catch (CorruptedFrameException malformed) {
       return refused(malformed);
     } finally {
@@ -195,7 +181,7 @@ final class PeerRequestDispatcher {
     }
   }
 
-  private @Nullable String checkCluster(@Nullable ClusterHeader sender) {
+  private @Nullable String checkCluster(ClusterHeader sender) {
     try {
       return core.guard().checkRequest(sender);
     } catch (Throwable bug) {
@@ -204,22 +190,15 @@ final class PeerRequestDispatcher {
     }
   }
 
-  /**
-   * The newest format that both nodes support if the sender lists its formats, else the request's
-   * own.
-   */
-  private static int responseFormat(@Nullable String formats, ByteBuf body) {
-    int common =
-        formats == null ? Formats.NONE : Formats.SUPPORTED.newestCommon(Formats.parse(formats));
-    return common == Formats.NONE && body.isReadable()
-        ? body.getUnsignedByte(body.readerIndex())
-        : common;
+  private CompletionStage<ReplicationResponse> unsupported(Formats theirs, long now) {
+    problems.report("a peer that contacted this node " + theirs.incompatibility(), now);
+    ByteBuf ours = Unpooled.buffer();
+    Formats.SUPPORTED.write(ours);
+    return CompletableFuture.completedStage(
+        new ReplicationResponse(Formats.UNSUPPORTED_STATUS, ours));
   }
 
-  private @Nullable ClusterHeader parse(@Nullable String header) {
-    if (header == null) {
-      return null;
-    }
+  private ClusterHeader parse(String header) {
     if (lastHeader == null || !header.equals(lastHeaderText)) {
       lastHeader =
           ClusterHeader.parse(header)
@@ -253,7 +232,7 @@ final class PeerRequestDispatcher {
   }
 
   private void heartbeat(
-      HeartbeatMessage message, @Nullable ClusterHeader sender, Responder onReply, long now) {
+      HeartbeatMessage message, ClusterHeader sender, Responder onReply, long now) {
     LeaderInfo leaderInfo = message.leaderInfo().with(leader);
     Leadership leadership = message.heartbeat().leadership();
     core.peers()
@@ -261,13 +240,11 @@ final class PeerRequestDispatcher {
     core.peers().onClusterTime(leadership, message.sentMillis(), now);
     problems.checkDisk(core.state().disk(), message.heartbeat(), now);
     core.failStop().run(() -> core.guard().onHeartbeat(sender, leadership));
-    if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
+    if (sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
     }
     boolean followed = !core.role().isLeader() && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
-      core.state().setMemberSupport(message.memberSupport());
-      leaderFormat = onReply.format;
       recordLeader(leaderInfo);
       onHeartbeat.accept(leaderInfo);
       if (catchUp != null && message.heartbeat() instanceof LeaderHeartbeat heartbeat) {
@@ -317,19 +294,13 @@ final class PeerRequestDispatcher {
     return leader;
   }
 
-  int leaderFormat() {
-    return leaderFormat;
-  }
-
   /** Encodes the core's reply, which may come only once the log has persisted the data. */
   private final class Responder implements Consumer<Reply> {
     private final CompletableFuture<ReplicationResponse> response = new CompletableFuture<>();
-    private final int format;
     private final boolean isElectionRequest;
     private @Nullable Runnable onDisconnect;
 
-    Responder(int format, boolean isElectionRequest) {
-      this.format = format;
+    Responder(boolean isElectionRequest) {
       this.isElectionRequest = isElectionRequest;
     }
 
@@ -348,7 +319,6 @@ final class PeerRequestDispatcher {
       long sentMillis = isElectionRequest ? core.clusterMillis(System.nanoTime()) : 0;
       ReplyFormat.write(
           body,
-          format,
           new SentReply<>(
               reply,
               identity.id(),
@@ -372,7 +342,7 @@ final class PeerRequestDispatcher {
       ByteBuf body = Unpooled.EMPTY_BUFFER;
       try {
         body = ByteBufAllocator.DEFAULT.buffer();
-        ReplicationFormat.writeSnapshot(body, format, chunk);
+        ReplicationFormat.writeSnapshot(body, chunk);
         response.complete(new ReplicationResponse(200, body));
       } catch (RuntimeException | OutOfMemoryError failure) {
         fail(body, failure);

@@ -74,9 +74,6 @@ final class SettingsRequests {
                 result.complete(Change.NOT_LEADING);
               } else if (!settings.equals(from)) {
                 result.complete(Change.CONFLICT);
-              } else if (to.zones().addsTo(from.zones())
-                  && leader.zones().withoutSupport() != null) {
-                result.complete(Change.ZONES_UNSUPPORTED);
               } else {
                 settings = to;
                 driver.links().change(to);

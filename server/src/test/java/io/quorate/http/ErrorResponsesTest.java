@@ -34,7 +34,6 @@ final class ErrorResponsesTest {
     "NO_SUCH_LEASE, 412, no_such_lease",
     "LEASE_CONFLICT, 409, lease_conflict",
     "TOO_MANY_LEASED_KEYS, 413, too_many_leased_keys",
-    "UNSUPPORTED, 409, feature_unavailable",
     "OTHER_PAYLOAD, 422, idempotency_key_reused",
     "TOO_MANY_RECEIPTS, 429, too_many_idempotency_keys",
     "SEQUENCE_SUPERSEDED, 409, sequence_superseded",

@@ -34,8 +34,6 @@ import java.util.function.BooleanSupplier;
 /** A follower that has caught up and holds one key, {@code k} = {@code v} at 1.1. */
 public final class TestFollower implements FollowerReplica {
 
-  public boolean leaderLacksLeases;
-
   private static final Leadership LEADERSHIP = new Leadership(1, 42);
 
   private final Node follower = Cores.follower(new ProcessIdentity(1, 1));
@@ -146,8 +144,6 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 null,
                 null,
-                false,
-                false,
                 false),
             new NodeStatus.Health(0, 1024, List.of(), null, null)));
   }
@@ -165,10 +161,5 @@ public final class TestFollower implements FollowerReplica {
   @Override
   public Optional<String> notReadyReason() {
     return Optional.empty();
-  }
-
-  @Override
-  public boolean leaderLacksLeases() {
-    return leaderLacksLeases;
   }
 }

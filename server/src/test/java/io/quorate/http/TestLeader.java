@@ -23,7 +23,6 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
@@ -177,7 +176,6 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     int majority = new QuorumRange(followers, 1).majority();
     core = Cores.leader(names, majority, limits, this);
     leader = Cores.leaderOf(core);
-    core.state().setMemberSupport(MemberSupport.ITEM_DIGESTS);
     settings = new Settings(majority, 0, 0, 5_000_000_000L);
     for (int round = 0; round < ROUNDS_TO_CONNECT; round++) {
       passTime(LIMITS.heartbeatNanos());
@@ -594,9 +592,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
               null,
               "00000000000000c1",
-              true,
-              true,
-              false),
+              true),
           new NodeStatus.Health(
               500,
               1024,

@@ -7,7 +7,6 @@ import io.quorate.log.offline.Restore;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,9 +59,6 @@ final class BatchResultsTest {
 
     for (Path next : List.of(data, restored)) {
       nodes.stop(0);
-      assertThat(ByteBuffer.wrap(Files.readAllBytes(next.resolve("identity"))).getInt(8))
-          .as("format")
-          .isEqualTo(7);
       assertThat(batch(lead("DATA_DIR", next.toString()), adds, "Idempotency-Key", "once").body())
           .isEqualTo(first);
     }

@@ -71,10 +71,6 @@ final class MachineClockTest {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
-  private byte formatOfTheDirectory() throws IOException {
-    return Files.readAllBytes(temporary.resolve("data/identity"))[11];
-  }
-
   @Test
   void clusterTimeSurvivesAProcessRestartWhateverTheWallClock() throws Exception {
     store(WALL_MILLIS, 0);
@@ -132,32 +128,28 @@ final class MachineClockTest {
   }
 
   @Test
-  void directoryUsesTheNewerFormatOnlyWhileClusterTimeDiffers() throws Exception {
-    store(WALL_MILLIS, 0);
-    assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
+  void offsetAndReadLeaseDoNotOverwriteEachOther() throws Exception {
     store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
-    assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
     try (DataDirectory directory = directory()) {
       directory.storeReadLease(77);
       assertThat(directory.clockOffsetMillis()).isEqualTo(-YEAR_MILLIS);
     }
     store(WALL_MILLIS, 0);
-    assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
     try (DataDirectory directory = directory()) {
       assertThat(directory.readLeaseNanos()).isEqualTo(77);
     }
   }
 
   @Test
-  void directoryWithoutExpiringValuesKeepsTheOlderFormat() throws Exception {
+  void offsetIsStoredOnceAValueHasHadATimeToLive() throws Exception {
     try (DataDirectory directory = directory()) {
       MachineClock clock = clock(directory);
       clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
-      assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
+      assertThat(directory.clockOffsetMillis()).isZero();
       clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, true);
-      assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
+      assertThat(directory.clockOffsetMillis()).isEqualTo(-YEAR_MILLIS);
       clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
-      assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
+      assertThat(directory.clockOffsetMillis()).isEqualTo(-YEAR_MILLIS);
     }
   }
 

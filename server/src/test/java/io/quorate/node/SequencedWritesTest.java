@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.log.offline.Restore;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,7 +110,6 @@ final class SequencedWritesTest {
     Path backup = directory.resolve("backup");
     nodes.set("MAX_CLIENT_SLOTS", "1").set("LEASE_MS", "100");
     lead("DATA_DIR", data.toString());
-    assertThat(formatOf(data)).isLessThan(7);
     String dropped = id(1, 1, startMillis);
     assertThat(put("dropped", dropped).statusCode()).isEqualTo(200);
     String kept = id(2, 1, System.currentTimeMillis() + 1_000);
@@ -124,7 +121,6 @@ final class SequencedWritesTest {
 
     for (Path next : List.of(data, restored)) {
       nodes.stop(0);
-      assertThat(formatOf(next)).isEqualTo(7);
       lead("DATA_DIR", next.toString());
       assertReplays(put("kept", kept), first);
       assertRefused(put("dropped", dropped), "expired");
@@ -133,15 +129,13 @@ final class SequencedWritesTest {
   }
 
   @Test
-  void newFeaturesOutlastARestartWithoutOneMember(@TempDir Path directory) throws Exception {
+  void featuresDoNotWaitForAMemberThatIsDown(@TempDir Path directory) throws Exception {
     nodes.set("LEASE_MS", "500").set("FAILOVER", "manual");
     String kept = nodes.start("DATA_DIR", directory + "/kept").url();
     String lost = nodes.start("DATA_DIR", directory + "/lost").url();
     nodes.set("FOLLOWER_URLS", kept + "," + lost);
     lead("DATA_DIR", directory + "/leader");
-    await()
-        .untilAsserted(
-            () -> assertThat(directory.resolve("leader/releases")).hasContent("current 1.3"));
+    await().until(() -> nodes.send("PUT", url + "/v1/kv/k?w=all", "v").statusCode() == 200);
     for (int i = 0; i < 3; i++) {
       nodes.stop(0);
     }
@@ -165,10 +159,6 @@ final class SequencedWritesTest {
 
   private static String portOf(String url) {
     return Integer.toString(URI.create(url).getPort());
-  }
-
-  private static int formatOf(Path data) throws IOException {
-    return ByteBuffer.wrap(Files.readAllBytes(data.resolve("identity"))).getInt(8);
   }
 
   @Test

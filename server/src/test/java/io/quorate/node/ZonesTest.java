@@ -104,17 +104,6 @@ final class ZonesTest {
         List.of("'write_zones':3", "'write_zones':[2]", "'leader_zone':'a b'", "'leader_zone':1")) {
       assertThat(send("PATCH", "/v1/config", "{" + field + "}")).startsWith("400");
     }
-    assertThat(
-            nodes
-                .send(
-                    "POST",
-                    near + "/v1/replication/grant",
-                    new byte[] {9},
-                    "quorate-formats",
-                    "6-9")
-                .body())
-        .as("a candidate of release 1.0")
-        .contains("upgrade all nodes");
     String spare = start("spare", "ZONE", "a");
     assertThat(send("POST", "/v1/members?remove=" + far + "&add=" + spare, ""))
         .startsWith("409")

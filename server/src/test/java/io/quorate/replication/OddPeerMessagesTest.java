@@ -34,9 +34,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.Bytes;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.format.ReplicationFormat;
 import java.util.ArrayList;
@@ -54,7 +52,6 @@ final class OddPeerMessagesTest {
 
   private static final int SEEDS = Integer.getInteger("quorate.odd.seeds", 100);
   private static final int MESSAGES = 60;
-  private static final int FORMAT = Formats.SUPPORTED.newest();
   private static final long[] EXTREMES = {
     Long.MIN_VALUE, -1, 0, 63, 64, 255, Integer.MAX_VALUE, 1L << 61, Long.MAX_VALUE
   };
@@ -79,27 +76,6 @@ final class OddPeerMessagesTest {
         .contains("hello 400", "append 400", "snapshot 400", "grant 400", "pull 400");
   }
 
-  /** A leader of release 1.5 takes a 404 for a test that says nothing, and keeps leading. */
-  @Test
-  void linkTestOfAnEarlierReleaseIsDeclined() {
-    var loops = new TestLoops(1);
-    try {
-      LoopbackNode node = loops.node("node", 1).follow();
-      ByteBuf request = Unpooled.buffer().writeByte(1).writeInt(1 << 20);
-      assertThat(status(node, "link-test", request)).isEqualTo(404);
-      ByteBuf payload = Unpooled.buffer().writeZero(256 << 10);
-      assertThat(status(node, ReplicationFormat.PING, payload)).isEqualTo(200);
-    } finally {
-      loops.close();
-    }
-  }
-
-  private static int status(LoopbackNode node, String path, ByteBuf body) {
-    var response = join(node.driver().services().onReplication(path, null, null, body));
-    response.body().release();
-    return response.status();
-  }
-
   private final class Sender {
 
     private final SplittableRandom random;
@@ -119,7 +95,7 @@ final class OddPeerMessagesTest {
       for (int sent = 0; sent < MESSAGES; sent++) {
         ByteBuf body = Unpooled.buffer();
         String path = writeMessage(body);
-        var response = join(driver.services().onReplication(path, null, null, body));
+        var response = join(driver.services().onReplication(path, null, "0", body));
         response.body().release();
         outcomes.add(path + " " + response.status());
         leadership = join(driver.onLoop(this::useState));
@@ -171,15 +147,12 @@ final class OddPeerMessagesTest {
                   QuorumMarks.NONE);
           var info = new LeaderInfo("peer", node.url(), members(), null, (int) number(3), false);
           ReplicationFormat.writeHeartbeat(
-              out,
-              FORMAT,
-              new ReplicationFormat.HeartbeatMessage(
-                  heartbeat, info, number(2), MemberSupport.GRACE));
+              out, new ReplicationFormat.HeartbeatMessage(heartbeat, info, number(2)));
           return ReplicationFormat.HEARTBEAT;
         }
         case 3, 4, 5 -> {
           ReplicationFormat.writeAppendHead(
-              out, FORMAT, new Append(leadership, process, number(12), number(12), List.of()));
+              out, new Append(leadership, process, number(12), number(12), List.of()));
           Bytes.writeMutations(out, mutations());
           return ReplicationFormat.APPEND;
         }
@@ -197,26 +170,22 @@ final class OddPeerMessagesTest {
                   random.nextBoolean());
           ReplicationFormat.writeSnapshot(
               out,
-              FORMAT,
               new SnapshotChunk(head, process, (int) number(2), random.nextBoolean(), mutations()));
           return ReplicationFormat.SNAPSHOT;
         }
         case 9 -> {
           ReplicationFormat.writeVoteRequest(
               out,
-              FORMAT,
               new VoteRequest(oddLeadership(), leadership, random.nextBoolean(), 1, 0, number(4)));
           return ReplicationFormat.VOTE;
         }
         case 10 -> {
           ReplicationFormat.writePull(
-              out,
-              FORMAT,
-              new Pull(leadership, process, number(2), (int) number(2), number(12), true));
+              out, new Pull(leadership, process, number(2), (int) number(2), number(12), true));
           return ReplicationFormat.PULL;
         }
         default -> {
-          ReplicationFormat.writeInvite(out, FORMAT, oddLeadership());
+          ReplicationFormat.writeInvite(out, oddLeadership());
           return ReplicationFormat.INVITE;
         }
       }

@@ -14,6 +14,7 @@ import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplicationFormatTest;
 import io.quorate.peer.format.ReplicationResponse;
+import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a node of this release treats nodes that use other formats. */
 final class OtherReleasesTest {
@@ -39,7 +42,7 @@ final class OtherReleasesTest {
   private static ReplicationResponse sendHeartbeat(
       LoopbackNode to, @Nullable String formats, ByteBuf body) {
     return join(
-        to.published().node().onReplication(ReplicationFormat.HEARTBEAT, formats, null, body));
+        to.published().node().onReplication(ReplicationFormat.HEARTBEAT, formats, "0", body));
   }
 
   private static @Nullable String problem(LoopbackNode leader) {
@@ -79,26 +82,44 @@ final class OtherReleasesTest {
               () ->
                   assertThat(problem(leader))
                       .isEqualTo(
-                          "supports peer message formats 13-14, and this node 6-12: only"
-                              + " neighbouring releases replicate with each other"));
+                          "is of a later release, with the message formats 13-14: upgrade this node first"));
     } finally {
       later.stop(0);
     }
   }
 
-  @Test
-  void nodeRespondsToALaterFormatWithItsSupportedFormats() {
+  @ParameterizedTest
+  @CsvSource({"6-11, upgrade all nodes to 1.6 first", "13-14, formats 13-14"})
+  void nodeRefusesAnotherReleaseWithItsOwnFormats(String formats, String advice) {
     LoopbackNode follower = node("f").follow();
-    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {13, 1, 2, 3});
-    ReplicationResponse response = sendHeartbeat(follower, "13-14", heartbeat);
+    ReplicationResponse response = sendHeartbeat(follower, formats, heartbeat());
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
-    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("00060c");
+    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000c0c");
+    awaitProblem(follower, advice);
+  }
+
+  @Test
+  void requestWithoutAClusterHeaderIsRefused() {
+    LoopbackNode follower = node("f").follow();
+    NodeServices services = follower.published().node();
+    ReplicationResponse response =
+        join(services.onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat()));
+    assertThat(response.status()).isEqualTo(400);
+    awaitProblem(follower, "upgrade all nodes to 1.6 first");
+  }
+
+  private static void awaitProblem(LoopbackNode node, String text) {
     await()
         .untilAsserted(
             () ->
-                assertThat(follower.published().notReadyReason())
-                    .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("formats 13-14", "6-12")));
+                assertThat(node.published().notReadyReason())
+                    .hasValueSatisfying(reason -> assertThat(reason).contains(text)));
+  }
+
+  private static ByteBuf heartbeat() {
+    ByteBuf heartbeat = Unpooled.buffer();
+    ReplicationFormat.writeHeartbeat(heartbeat, ReplicationFormatTest.HEARTBEAT);
+    return heartbeat;
   }
 
   @Test
@@ -110,13 +131,9 @@ final class OtherReleasesTest {
   }
 
   @Test
-  void requestWithoutAFormatListGetsAResponseInItsOwnFormat() {
-    LoopbackNode follower = node("f").follow();
-    for (int format : List.of(6, 7)) {
-      ByteBuf heartbeat = Unpooled.buffer();
-      ReplicationFormat.writeHeartbeat(heartbeat, format, ReplicationFormatTest.HEARTBEAT);
-      ReplicationResponse response = sendHeartbeat(follower, null, heartbeat);
-      assertThat(response.body().getByte(0)).isEqualTo((byte) format);
-    }
+  void linkThatTheLastReleaseOpensInFormat6ContinuesInTheCurrentFormat() {
+    ReplicationResponse response =
+        sendHeartbeat(node("f").follow(), "6-12", heartbeat().setByte(0, 6));
+    assertThat(response.body().getByte(0)).isEqualTo((byte) Formats.CURRENT);
   }
 }

@@ -8,7 +8,6 @@ import io.quorate.log.storage.NoSpaceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +39,10 @@ final class GroupCommit {
   private final LongSupplier nanoTime;
   private final Log.Listener listener;
   private final RecordQueue records;
-  private final BooleanSupplier formatUpgraded;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
   /** Records taken from the queue but not yet written. After a drain, they lack disk space. */
   private ByteBuffer unwritten = NO_RECORDS;
-
-  /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
-  private volatile boolean awaitsFormatUpgrade;
 
   /** The pending tail repair; null once it is done. */
   private @Nullable TailRepair pendingRepair;
@@ -75,15 +70,13 @@ final class GroupCommit {
       Fsync fsync,
       LongSupplier nanoTime,
       Log.Listener listener,
-      RecordQueue records,
-      BooleanSupplier formatAllows) {
+      RecordQueue records) {
     this.segments = segments;
     this.seal = seal;
     this.fsync = fsync;
     this.nanoTime = nanoTime;
     this.listener = listener;
     this.records = records;
-    this.formatUpgraded = formatAllows;
   }
 
   /**
@@ -140,15 +133,10 @@ final class GroupCommit {
         return DISK_FULL_RETRY_NANOS;
       }
       long before = segments.written();
-      awaitsFormatUpgrade = !formatUpgraded.getAsBoolean();
-      if (!awaitsFormatUpgrade && !unwritten.hasRemaining()) {
+      if (!unwritten.hasRemaining()) {
         unwritten = records.take();
-        awaitsFormatUpgrade =
-            !formatUpgraded.getAsBoolean(); // for a record that was appended just now
       }
-      if (!awaitsFormatUpgrade) {
-        segments.write(unwritten, STEP_BYTES);
-      }
+      segments.write(unwritten, STEP_BYTES);
       if (!unwritten.hasRemaining()) {
         unwritten = NO_RECORDS;
         records.release();
@@ -166,8 +154,7 @@ final class GroupCommit {
       reportPersisted();
       segments.prepareSpare(segments.written() - before);
       segments.publishCapacity();
-      return Math.min(
-          awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now), nanosUntilSeal(now));
+      return Math.min(nextNanos(now), nanosUntilSeal(now));
     } catch (IOException error) {
       fail(error);
       return NOTHING_TO_DO;
@@ -179,15 +166,7 @@ final class GroupCommit {
    * drain earlier.
    */
   boolean isDiskFull() {
-    return awaitsFormatUpgrade
-        || pendingRepair != null
-        || unwritten.hasRemaining()
-        || segments.backoffNanos() > 0;
-  }
-
-  /** Whether the disk has no space for a format upgrade that records wait for. Any thread. */
-  boolean awaitsFormatUpgrade() {
-    return awaitsFormatUpgrade;
+    return pendingRepair != null || unwritten.hasRemaining() || segments.backoffNanos() > 0;
   }
 
   private long nanosUntilSeal(long now) {

@@ -7,6 +7,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.state.CheckpointEntries;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Store;
@@ -14,6 +15,7 @@ import io.quorate.log.directory.ClockRecord;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.LogSeal;
 import io.quorate.log.directory.Quarantine;
+import io.quorate.log.migration.RestoredSlots;
 import io.quorate.log.record.RecordQueue;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.Recovery;
@@ -22,7 +24,6 @@ import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.SnapshotScheduler;
 import io.quorate.log.storage.CorruptionException;
-import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
@@ -71,12 +72,6 @@ public final class Log implements Disk {
   private final SnapshotScheduler plan;
   private final DiskSpace space;
 
-  /**
-   * The directory format that the appended records need. Only increases. Written by the appending
-   * thread.
-   */
-  private volatile int requiredFormat;
-
   /** A file of the directory that something else has deleted; null while none is known. */
   private volatile @Nullable String deletedFile;
 
@@ -93,9 +88,7 @@ public final class Log implements Disk {
     this.queue = new RecordQueue((int) Math.min(settings.segmentBytes(), settings.queueBytes()));
     this.segments = new SegmentWriter(directory, settings, nanoTime);
     this.seal = new LogSeal(directory.storage(), directory.incarnation());
-    this.commit =
-        new GroupCommit(
-            segments, seal, settings.fsync(), nanoTime, listener, queue, this::upgradeFormat);
+    this.commit = new GroupCommit(segments, seal, settings.fsync(), nanoTime, listener, queue);
     this.plan = new SnapshotScheduler(settings.snapshotBytes());
     this.space =
         new DiskSpace(directory.storage(), settings, () -> segments.logBytes() + plan.bytes());
@@ -129,27 +122,25 @@ public final class Log implements Disk {
   }
 
   /**
+   * Brings the directory of an earlier release, and the state that was replayed from it, to {@link
+   * DataDirectory#FORMAT}. Call it after {@link #replay}, and before anything is appended.
+   */
+  public void migrate(NodeState state) throws IOException {
+    if (RestoredSlots.drop(directory.format(), state)) {
+      // A snapshot cannot describe a transfer that is under way. The leader starts that again.
+      state.incoming().abandon();
+      beginSnapshot(state.head(), state.store()).complete();
+    }
+    directory.raiseFormat();
+  }
+
+  /**
    * Writes and fsyncs all appended records, and reports them. One thread at a time.
    *
    * @return nanoseconds until the next call is due, unless more is appended; 0 means at once
    */
   public long drain() {
     return commit.drain();
-  }
-
-  /**
-   * Upgrades the directory's format if the appended records need that; false if the upgrade failed.
-   */
-  private boolean upgradeFormat() {
-    try {
-      directory.requireFormat(requiredFormat);
-      return true;
-    } catch (NoSpaceException full) {
-      return false;
-    } catch (IOException error) {
-      commit.fail(error);
-      return false;
-    }
   }
 
   /** Whether the log has grown so much that it should be replaced by a snapshot. */
@@ -332,7 +323,6 @@ public final class Log implements Disk {
   public boolean isFull() {
     return commit.hasFailed()
         || deletedFile != null
-        || commit.awaitsFormatUpgrade()
         || (segments.capacity().full() && !waitsOnlyForQueue());
   }
 
@@ -344,15 +334,11 @@ public final class Log implements Disk {
   /** Appends a mutation, which must fit in {@link #freeBytes}. */
   @Override
   public void stored(Mutation mutation) {
-    requireFormat(DataDirectory.formatFor(mutation));
     queue.append(records -> records.stored(mutation));
   }
 
   @Override
   public void storedBatch(List<Mutation> write) {
-    for (Mutation mutation : write) {
-      requireFormat(DataDirectory.formatFor(mutation));
-    }
     queue.append(records -> records.storedBatch(write));
   }
 
@@ -379,7 +365,6 @@ public final class Log implements Disk {
 
   @Override
   public void snapshotMutation(Mutation mutation) {
-    requireFormat(DataDirectory.formatFor(mutation));
     queue.append(records -> records.snapshotMutation(mutation));
   }
 
@@ -406,17 +391,7 @@ public final class Log implements Disk {
 
   @Override
   public void membership(Membership membership) {
-    int format = DataDirectory.formatFor(membership);
-    if (format > 0) {
-      requireFormat(format);
-      commit.requireFsync(queue.position());
-    }
+    commit.requireFsync(queue.position());
     queue.append(records -> records.membership(membership));
-  }
-
-  private void requireFormat(int format) {
-    if (format > requiredFormat) {
-      requiredFormat = format;
-    }
   }
 }

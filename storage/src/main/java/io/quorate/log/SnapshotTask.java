@@ -157,6 +157,19 @@ public final class SnapshotTask {
     };
   }
 
+  /** Takes all steps, for a log that was only replayed, and is fsynced unless its disk is full. */
+  void complete() throws IOException {
+    captureLogEnd();
+    if (log.segments().fsynced() < through) {
+      abortWith(new NoSpaceException("No space left on device"));
+    }
+    for (Step step = step(); step != Step.DONE; step = step()) {
+      if (step == Step.ABORTED) {
+        throw cause instanceof IOException failure ? failure : new IOException(cause);
+      }
+    }
+  }
+
   private Phase write() throws IOException {
     StorageFile out = file;
     if (out == null) {

@@ -5,31 +5,34 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.ClientSlot;
-import io.quorate.core.data.ItemDigests;
+import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Membership;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Sequence;
+import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.LogSeal;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
 import io.quorate.log.storage.FaultyStorage;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Raises the format of a directory whose disk has no space for a new file. */
+/** Raises the format of an earlier release's directory, even without space for a new file. */
 final class FormatUpgradeTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 1 << 16, 1 << 20);
@@ -46,11 +49,21 @@ final class FormatUpgradeTest {
         }
       };
 
-  private static Log open(FaultyStorage storage) throws Exception {
+  private static Log open(Storage storage, NodeState state) throws Exception {
     Log log = new Log(DataDirectory.open(storage, 1, 5), SETTINGS, () -> 0, LISTENER);
-    log.replay(new NodeState(1 << 20).replay(), new ReadProgress());
+    log.replay(state.replay(), new ReadProgress());
     log.drain();
     return log;
+  }
+
+  private static NodeState newState() {
+    return new NodeState(1 << 20);
+  }
+
+  private static MemoryStorage directoryOf(int format, long seed) throws IOException {
+    var disk = new MemoryStorage(seed);
+    DataDirectory.writeIdentity(disk, new DirectoryIdentity(5, 1, 0, 0, format));
+    return disk;
   }
 
   /** The state of the file {@code seal} when the disk fills. */
@@ -63,7 +76,7 @@ final class FormatUpgradeTest {
 
   private static Log openAndFill(MemoryStorage disk, Seal seal) throws Exception {
     var storage = new FaultyStorage(disk);
-    Log log = open(storage);
+    Log log = open(storage, newState());
     if (seal != Seal.PRESENT) {
       disk.delete(LogSeal.FILE);
       disk.fsyncDirectory();
@@ -89,33 +102,95 @@ final class FormatUpgradeTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyUpgradeSucceedsAndBlocksNoRecord(Seal seal) throws Exception {
-    var members = new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).atEpoch(8);
-    var policy = new QuorumPolicy(3, 4, 1, QuorumPolicy.Mode.LOWERED, true);
-    var fingerprint = new Receipt.Fingerprint(1, 2);
-    var digests = new ItemDigests(ItemDigests.ALL_KEYS, new int[] {7});
-    var ofList = new Receipt(SEQUENCE, fingerprint.asList(1), 1, 0, List.of(), List.of(), digests);
-    List<Consumer<Log>> records =
-        List.of(
-            log -> log.membership(members),
-            log -> log.membership(members.with(policy)),
-            log -> log.stored(withReceipt(1, new Receipt(SEQUENCE, fingerprint, 1, 0))),
-            log -> log.stored(put(2, Attributes.expiring(1, 7, 10_000))),
-            log -> log.stored(withReceipt(3, ofList)));
-    var disk = new MemoryStorage(1);
-    Log log = openAndFill(disk, seal);
+  void formatIsRaisedOnAFullDisk(Seal seal) throws Exception {
+    MemoryStorage disk = directoryOf(6, 1);
+    openAndFill(disk, seal).migrate(newState());
 
-    int format = 5;
-    for (Consumer<Log> record : records) {
-      record.accept(log);
-      log.drain();
-      assertThat(log.persisted()).as("needs format %d", format).isEqualTo(log.position());
-      assertThat(formatOf(disk)).isEqualTo(format++);
-      assertThat(disk.bytes(DataDirectory.IDENTITY)).as("as release 1.3 expects").hasSize(44);
-    }
+    assertThat(formatOf(disk)).isEqualTo(DataDirectory.FORMAT);
     if (seal == Seal.EMPTY) {
       assertThat(disk.bytes(LogSeal.FILE)).as("has no block to write to").isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0", "5, 0", "6, 0", "7, 1", "8, 1", "9, 1"})
+  void slotsOfAFormatWithoutSequencesStayDroppedAfterARestart(int format, int slots)
+      throws Exception {
+    MemoryStorage disk = directoryWithASlot(format, 1);
+    for (int start = 0; start < 2; start++) {
+      assertThat(startAndCrash(disk).store().clientSlots().size()).isEqualTo(slots);
+      assertThat(formatOf(disk)).isEqualTo(DataDirectory.FORMAT);
+    }
+  }
+
+  @Test
+  void crashAtAnyStepOfTheMigrationBringsNoSlotBack() throws Exception {
+    int crashes = 0;
+    for (int seed = 0; seed < 200; seed++) {
+      MemoryStorage disk = directoryWithASlot(6, seed);
+      NodeState state = newState();
+      Log log = open(disk, state);
+      disk.crashAfter(seed % 20);
+      try {
+        log.migrate(state);
+      } catch (MemoryStorage.SimulatedCrash expected) {
+        crashes++;
+      }
+      disk.crash();
+
+      assertThat(startAndCrash(disk).store().clientSlots().size()).as("seed %d", seed).isZero();
+    }
+    assertThat(crashes).isBetween(1, 199);
+  }
+
+  @Test
+  void directoryThatWasReceivingASnapshotIsMigrated() throws Exception {
+    MemoryStorage disk = directoryWithASlot(6, 1);
+    Log log = open(disk, newState());
+    var leadership = new Leadership(1, 9);
+    var epoch = new EpochState(leadership, 0, false, false, List.of());
+    log.installStarted(new SnapshotHead(leadership, 1, 7, 0, 0, epoch));
+    log.drain();
+    disk.crash();
+    NodeState before = newState();
+    open(disk, before);
+    assertThat(before.incoming().isInProgress()).isTrue();
+    disk.crash();
+
+    for (int start = 0; start < 2; start++) {
+      assertThat(startAndCrash(disk).store().clientSlots().size()).isZero();
+      assertThat(formatOf(disk)).isEqualTo(DataDirectory.FORMAT);
+    }
+  }
+
+  @Test
+  void formatStaysWhileTheSlotsCannotBeRemoved() throws Exception {
+    MemoryStorage disk = directoryWithASlot(6, 1);
+    var full = new FaultyStorage(disk);
+    NodeState state = newState();
+    Log log = open(full, state);
+    full.breakAt("create", new NoSpaceException("planted: no space"));
+
+    assertThatThrownBy(() -> log.migrate(state)).isInstanceOf(NoSpaceException.class);
+    assertThat(formatOf(disk)).isEqualTo(6);
+  }
+
+  private static MemoryStorage directoryWithASlot(int format, long seed) throws Exception {
+    MemoryStorage disk = directoryOf(format, seed);
+    Log log = open(disk, newState());
+    log.stored(withReceipt(1, new Receipt(SEQUENCE, new Receipt.Fingerprint(1, 2), 1, 0)));
+    log.drain();
+    disk.crash();
+    return disk;
+  }
+
+  /** Returns the state that the process has had. */
+  private static NodeState startAndCrash(MemoryStorage disk) throws Exception {
+    NodeState state = newState();
+    open(disk, state).migrate(state);
+    assertThat(state.store().keys()).isEqualTo(1);
+    disk.crash();
+    return state;
   }
 
   @ParameterizedTest
@@ -139,11 +214,14 @@ final class FormatUpgradeTest {
   void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne(Seal seal) throws Exception {
     int torn = 0;
     for (int seed = 0; seed < 2_000; seed++) {
-      var disk = new MemoryStorage(seed);
+      MemoryStorage disk = directoryOf(6, seed);
       Log log = openAndFill(disk, seal);
-      log.stored(put(1, Attributes.expiring(1, 7, 10_000)));
       disk.crashAfter(seed % 10);
-      assertThatThrownBy(() -> drainAndClose(log)).isInstanceOf(MemoryStorage.SimulatedCrash.class);
+      try {
+        log.migrate(newState());
+      } catch (MemoryStorage.SimulatedCrash expected) {
+        // With some seeds, the migration ends before the crash.
+      }
       disk.crash();
       byte[] found = disk.bytes(DataDirectory.IDENTITY);
 
@@ -152,7 +230,7 @@ final class FormatUpgradeTest {
       new Log(directory, SETTINGS, () -> 0, LISTENER).replay(state.replay(), new ReadProgress());
 
       assertThat(directory.incarnation()).as("seed %d", seed).isEqualTo(5);
-      assertThat(formatOf(disk)).as("seed %d", seed).isIn(state.isEmpty() ? 3 : 8, 8);
+      assertThat(formatOf(disk)).as("seed %d", seed).isIn(6, DataDirectory.FORMAT);
       torn +=
           ByteBuffer.wrap(found).equals(ByteBuffer.wrap(disk.bytes(DataDirectory.IDENTITY)))
               ? 0
@@ -161,18 +239,13 @@ final class FormatUpgradeTest {
     assertThat(torn).as("files that the copy has repaired").isPositive();
   }
 
-  private static void drainAndClose(Log log) throws IOException {
-    log.drain();
-    log.close();
-  }
-
   @ParameterizedTest
   @EnumSource
   void copyHidesNoLaterDamage(Seal seal) throws Exception {
-    var disk = new MemoryStorage(1);
+    MemoryStorage disk = directoryOf(6, 1);
     Log log = openAndFill(disk, seal);
-    log.stored(put(1, Attributes.expiring(1, 7, 10_000)));
-    drainAndClose(log);
+    log.migrate(newState());
+    log.close();
 
     byte[] damaged = disk.bytes(DataDirectory.IDENTITY);
     damaged[20] ^= 1;

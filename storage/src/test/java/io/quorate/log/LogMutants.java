@@ -51,8 +51,8 @@ final class LogMutants {
             "report: a log with queued records is full",
             Invariant.FULL_ONLY_WITHOUT_SPACE,
             "Log.java",
-            "|| commit.awaitsFormatUpgrade()",
-            "|| commit.awaitsFormatUpgrade() || queue.position() > commit.persisted()"),
+            "return commit.hasFailed() || deletedFile",
+            "return queue.position() > commit.persisted() || commit.hasFailed() || deletedFile"),
         Mutant.of(
             "report: a snapshot is aborted if the log has grown meanwhile",
             Invariant.SNAPSHOTS_COMPLETE,

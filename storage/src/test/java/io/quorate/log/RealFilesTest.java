@@ -10,14 +10,12 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import io.quorate.log.directory.ClockRecord;
 import io.quorate.log.directory.DataDirectory;
-import io.quorate.log.directory.ReleasesFile;
 import io.quorate.log.offline.Restore;
 import io.quorate.log.offline.Verify;
 import io.quorate.log.recovery.ReadProgress;
@@ -30,7 +28,6 @@ import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +41,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The log on the machine's own file system, with its threads. */
 final class RealFilesTest {
@@ -179,7 +174,7 @@ final class RealFilesTest {
   }
 
   @Test
-  void quorumPolicyIsRecoveredAndKeepsEarlierReleasesOut() throws Exception {
+  void quorumPolicyIsRecovered() throws Exception {
     Membership members =
         new Membership(List.of("http://a", "http://b", "http://c"), 0, 1, 0, 0)
             .with(new QuorumPolicy(3, 4, 2, QuorumPolicy.Mode.LOWERED, true));
@@ -192,16 +187,13 @@ final class RealFilesTest {
     again.replay(state.replay(), new ReadProgress());
     again.close();
     assertThat(state.membership()).isEqualTo(members);
-    assertThat(formatOf(temporary)).isEqualTo(6);
   }
 
   @Test
-  void gracePeriodIsRecoveredAndKeepsEarlierReleasesOut() throws Exception {
+  void gracePeriodIsRecovered() throws Exception {
     Key key = Key.of("lease");
     Log log = open(temporary, new StateModel());
     log.stored(new Mutation(key, new byte[1], 1, 1, Attributes.expiring(1, 7)));
-    log.drain();
-    assertThat(formatOf(temporary)).isEqualTo(3);
     log.stored(new Mutation(key, new byte[1], 1, 2, Attributes.expiring(1, 7, 10_000)));
     log.close();
 
@@ -210,34 +202,15 @@ final class RealFilesTest {
     again.replay(state.replay(), new ReadProgress());
     again.close();
     assertThat(state.store().newest(key)).extracting(Entry::graceMillis).isEqualTo(10_000L);
-    assertThat(state.allowsGrace()).isTrue();
-    assertThat(formatOf(temporary)).isEqualTo(8);
   }
 
   @Test
-  void directoryRemembersWhatTheMembersSupport() throws Exception {
-    try (DataDirectory data = DataDirectory.open(temporary, 1, 5)) {
-      assertThat(ReleasesFile.read(data)).isEqualTo(MemberSupport.NONE);
-      for (MemberSupport support : MemberSupport.values()) {
-        ReleasesFile.write(data, support);
-        assertThat(ReleasesFile.read(data)).isEqualTo(support);
-      }
-    }
-  }
-
-  private static int formatOf(Path directory) throws IOException {
-    return ByteBuffer.wrap(Files.readAllBytes(directory.resolve("identity"))).getInt(8);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 3", "70, 4"})
-  void directoryKeepsItsFormatUntilAMembershipChange(long aheadMillis, int format)
-      throws Exception {
+  void directoryKeepsItsIdentityAcrossAMembershipChange() throws Exception {
+    long aheadMillis = 70;
     try (DataDirectory data = DataDirectory.open(temporary, 1, 77)) {
       data.storeClock(new ClockRecord(1, 2, 3, 4), aheadMillis);
     }
     byte[] identity = Files.readAllBytes(temporary.resolve("identity"));
-    assertThat(formatOf(temporary)).isEqualTo(format);
     Membership first = new Membership(List.of("http://a:1", "http://b:1"), 1, 1, 5, 9);
     Log log = open(temporary, new StateModel());
     log.membership(first);
@@ -250,7 +223,6 @@ final class RealFilesTest {
     Membership withLearner = first.withLearner("http://c:1", 0).atEpoch(8);
     log.membership(withLearner);
     log.close();
-    assertThat(formatOf(temporary)).isEqualTo(5);
     for (int start = 0; start < 2; start++) {
       StateModel changed = new StateModel();
       open(temporary, changed).close();
@@ -261,20 +233,7 @@ final class RealFilesTest {
       assertThat(data.clockOffsetMillis()).isEqualTo(aheadMillis);
       data.storeReadLease(5_000);
     }
-    assertThat(formatOf(temporary)).as("after another change").isEqualTo(5);
     assertThat(Verify.of(temporary).valid()).isTrue();
-  }
-
-  @Test
-  void formatIsUpgradedBeforeAMembershipChangeIsPersisted() throws Exception {
-    Log log = open(temporary, new StateModel());
-    log.membership(new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).atEpoch(8));
-    assertThat(formatOf(temporary)).isEqualTo(3);
-    assertThat(persisted.get()).isLessThan(log.position());
-    log.drain();
-    assertThat(formatOf(temporary)).isEqualTo(5);
-    assertThat(persisted.get()).isEqualTo(log.position());
-    log.close();
   }
 
   @Test

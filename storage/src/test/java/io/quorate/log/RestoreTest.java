@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RestoreTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 1536, 100_000);
-  private static final DirectoryIdentity IDENTITY = new DirectoryIdentity(99, 1, 0, 0, 0);
+  private static final DirectoryIdentity IDENTITY =
+      new DirectoryIdentity(99, 1, 0, 0, DataDirectory.FORMAT);
   private static final String SNAPSHOT = Snapshots.name(1);
 
   @TempDir Path temporary;

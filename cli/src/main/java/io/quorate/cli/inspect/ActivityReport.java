@@ -47,27 +47,16 @@ record ActivityReport(JsonObject activity) {
     long windowMillis = activity.requireLong("window_ms");
     for (JsonObject node : activity.requireObjects("nodes")) {
       String name = Cells.text(node, "id");
-      if (!Omissions.hasReported(node)) {
-        continue;
-      }
-      if (node.getDouble("watch_bytes_per_second", -1) < 0) {
-        lines.add(
-            "warning: the watches of "
-                + name
-                + " are not counted, because it or the responding node is of release 1.4");
-      }
-      // Release 1.4 does not report each node's window.
-      if (node.getLong("window_ms", windowMillis) <= windowMillis / 10) {
+      if (Omissions.hasReported(node) && node.requireLong("window_ms") <= windowMillis / 10) {
         lines.add("warning: " + name + " has only begun to sample, so its requests are missing");
       }
     }
     return lines;
   }
 
-  /** Release 1.4 has no such ranking. */
   private Table<JsonObject> watches(int limit) {
-    JsonObject traffic = activity.getObject("watch_bytes");
-    return new Table<>(traffic == null ? List.<JsonObject>of() : first(traffic, "keys", limit))
+    JsonObject traffic = activity.requireObject("watch_bytes");
+    return new Table<>(first(traffic, "keys", limit))
         .column(
             "WATCHES SEND",
             row -> marked(Cells.bytes(Math.round(row.requireDouble("per_second"))) + "/s"))
@@ -76,8 +65,8 @@ record ActivityReport(JsonObject activity) {
   }
 
   private String watchTotal() {
-    JsonObject traffic = activity.getObject("watch_bytes");
-    long bytes = traffic == null ? 0 : Math.round(traffic.requireDouble("per_second"));
+    JsonObject traffic = activity.requireObject("watch_bytes");
+    long bytes = Math.round(traffic.requireDouble("per_second"));
     return bytes == 0 ? "" : "; watches send " + marked(Cells.bytes(bytes)) + "/s";
   }
 

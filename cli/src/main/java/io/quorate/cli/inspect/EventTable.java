@@ -23,7 +23,7 @@ record EventTable(JsonObject history) {
 
   private record Row(long timeMillis, String node, String text) {}
 
-  /** Lists of writes have no incidents, and neither has a response of release 1.4. */
+  /** Lists of writes have no incidents. */
   private boolean hasIncidents() {
     return history.isArray("incidents");
   }

@@ -70,7 +70,6 @@ final class EventsCommand extends InspectCommand {
     if (key != null || prefix) {
       new AuditGaps(history, prefix, since).explain(terminal.err());
     } else {
-      warnOfOldNodes(history, terminal);
       noteRemovedNodes(history, terminal);
       if (lines.isEmpty()) {
         terminal.err().println("the nodes that have reported remember no events in this time");
@@ -88,23 +87,6 @@ final class EventsCommand extends InspectCommand {
       return request.withParameter("prefix", Objects.requireNonNullElse(key, ""));
     }
     return key == null ? request : request.withParameter("key", key);
-  }
-
-  private static void warnOfOldNodes(JsonObject history, Terminal terminal) {
-    List<String> old =
-        history.requireObjects("nodes").stream()
-            .filter(
-                node -> Omissions.hasReported(node) && !node.getBoolean("records_requests", false))
-            .map(node -> Cells.text(node, "id"))
-            .toList();
-    if (!old.isEmpty()) {
-      terminal
-          .err()
-          .println(
-              "warning: administrative requests and deletes by prefix on "
-                  + String.join(", ", old)
-                  + " may be missing; upgrade all nodes to 1.5 or later");
-    }
   }
 
   /** Only the node that took a request remembers it, and a removed node does not report. */

@@ -53,7 +53,6 @@ final class HolderCommand extends InspectCommand {
     Omissions.ofClients(lock).forEach(terminal.err()::println);
   }
 
-  /** Release 1.4 does not say. */
   private static boolean isNewLeader(JsonObject lock) {
     return lock.getBoolean("new_leader", false);
   }

@@ -6,9 +6,6 @@ import java.util.List;
 
 /** Says what a report lacks: the part of a node, or the clients that the caller may not see. */
 final class Omissions {
-  /** The first release whose nodes give these reports. */
-  static final String FIRST_RELEASE = "1.4";
-
   private Omissions() {}
 
   static List<String> of(JsonObject report) {
@@ -44,7 +41,6 @@ final class Omissions {
 
   private static String cause(JsonObject node) {
     return switch (node.requireString("state")) {
-      case "too_old" -> "is too old: upgrade it to " + FIRST_RELEASE + " or later";
       case "refused" -> "refuses the request: " + Cells.text(node, "reason");
       default -> "is " + Cells.text(node, "state") + ": " + Cells.text(node, "reason");
     };

@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests reports from one node, and moves to another if that node fails or is too old. Prefers
- * the leader, but needs none. Used by one thread.
+ * Requests reports from one node, and moves to another if that node fails. Prefers the leader, but
+ * needs none. Used by one thread.
  */
 final class ReportClient {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
@@ -142,15 +142,6 @@ final class ReportClient {
     if (response.status() == 200 && response.json().has(requiredField)) {
       current = node;
       return new Received(response);
-    }
-    if (response.isProblem() && response.status() == 404) {
-      return new Failed(
-          "the cluster at "
-              + node
-              + " is too old for this command; upgrade its nodes to "
-              + Omissions.FIRST_RELEASE
-              + " or later",
-          false);
     }
     ClusterException failure = ClusterException.of(node, response);
     String line = Formats.visible(failure.line());

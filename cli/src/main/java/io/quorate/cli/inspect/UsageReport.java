@@ -21,16 +21,9 @@ record UsageReport(UsageTotals totals) {
   }
 
   List<String> warnings() {
-    List<String> lines = new ArrayList<>();
-    if (!totals.includesOverhead()) {
-      lines.add(
-          "warning: a node of release 1.4 has left out what each key costs beyond its text, so"
-              + " folders of many small keys rank too low");
-    }
-    if (totals.mayBeBehind()) {
-      lines.add("warning: the node has no working leader, so its data may be out of date");
-    }
-    return lines;
+    return totals.mayBeBehind()
+        ? List.of("warning: the node has no working leader, so its data may be out of date")
+        : List.of();
   }
 
   private Table<Item> folders() {
@@ -61,9 +54,7 @@ record UsageReport(UsageTotals totals) {
     writeSize(json, totals.all());
     json.writeNumberField("direct_keys", totals.direct().keys());
     json.writeNumberField("direct_bytes", totals.direct().bytes());
-    if (totals.includesOverhead()) {
-      json.writeNumberField("direct_store_bytes", totals.direct().storeBytes());
-    }
+    json.writeNumberField("direct_store_bytes", totals.direct().storeBytes());
     if (totals.mayBeBehind()) {
       json.writeBooleanField("may_be_behind", true);
     }
@@ -89,8 +80,6 @@ record UsageReport(UsageTotals totals) {
   private void writeSize(JsonGenerator json, Size size) throws IOException {
     json.writeNumberField("keys", size.keys());
     json.writeNumberField("bytes", size.bytes());
-    if (totals.includesOverhead()) {
-      json.writeNumberField("store_bytes", size.storeBytes());
-    }
+    json.writeNumberField("store_bytes", size.storeBytes());
   }
 }

@@ -21,16 +21,17 @@ final class UsageTotals {
 
   /**
    * @param bytes of the keys and values
-   * @param storeBytes what counts towards the store's limit, as far as the nodes have said
+   * @param storeBytes what counts towards the store's limit
    */
   record Size(long keys, long bytes, long storeBytes) {
     static final Size ZERO = new Size(0, 0, 0);
 
-    /** Reads the fields whose names begin with this text. Release 1.4 lacks the last of them. */
+    /** Reads the fields whose names begin with this text. */
     static Size of(JsonObject object, String start) {
-      long bytes = object.requireLong(start + "bytes");
       return new Size(
-          object.requireLong(start + "keys"), bytes, object.getLong(start + "store_bytes", bytes));
+          object.requireLong(start + "keys"),
+          object.requireLong(start + "bytes"),
+          object.requireLong(start + "store_bytes"));
     }
 
     Size plus(Size other) {
@@ -58,7 +59,6 @@ final class UsageTotals {
   private Size all = Size.ZERO;
   private Size direct = Size.ZERO;
   private long omittedFolders;
-  private boolean includesOverhead = true;
   private boolean mayBeBehind;
 
   UsageTotals(int limit) {
@@ -67,7 +67,6 @@ final class UsageTotals {
 
   void add(JsonObject page) {
     all = all.plus(Size.of(page, ""));
-    includesOverhead &= page.has("store_bytes");
     mayBeBehind |= page.getBoolean("may_be_behind", false);
     direct = direct.plus(Size.of(page, "direct_"));
     omittedFolders += page.requireLong("omitted_folders");
@@ -108,11 +107,6 @@ final class UsageTotals {
       folders.pollLast();
       omittedFolders++;
     }
-  }
-
-  /** False if a node of release 1.4 has served a page. */
-  boolean includesOverhead() {
-    return includesOverhead;
   }
 
   boolean mayBeBehind() {

@@ -12,19 +12,21 @@ final class DuCommandTest {
   private void respondWithThreePages() {
     node.respond(
         """
-        {'keys':2,'bytes':1500,'next':'b/1','largest':[{'key':'a/1','bytes':897}],
-         'direct_keys':0,'direct_bytes':0,'omitted_folders':0,'remaining_keys':4,
-         'folders':[{'prefix':'a/','keys':1,'bytes':900},{'prefix':'b/','keys':1,'bytes':600}]}
+        {'keys':2,'bytes':1500,'store_bytes':1500,'next':'b/1','largest':[{'key':'a/1','bytes':897}],
+         'direct_keys':0,'direct_bytes':0,'direct_store_bytes':0,'omitted_folders':0,'remaining_keys':4,
+         'folders':[{'prefix':'a/','keys':1,'bytes':900,'store_bytes':900},
+           {'prefix':'b/','keys':1,'bytes':600,'store_bytes':600}]}
         """);
     node.respond(
         """
-        {'keys':3,'bytes':1450,'next':'d/1','largest':[{'key':'d/1','bytes':797}],
-         'folders':[{'prefix':'d/','keys':1,'bytes':800},{'prefix':'b/','keys':1,'bytes':600}],
-         'direct_keys':0,'direct_bytes':0,'omitted_folders':1,'remaining_keys':1}
+        {'keys':3,'bytes':1450,'store_bytes':1450,'next':'d/1','largest':[{'key':'d/1','bytes':797}],
+         'folders':[{'prefix':'d/','keys':1,'bytes':800,'store_bytes':800},
+           {'prefix':'b/','keys':1,'bytes':600,'store_bytes':600}],
+         'direct_keys':0,'direct_bytes':0,'direct_store_bytes':0,'omitted_folders':1,'remaining_keys':1}
         """);
     node.respond(
         """
-        {'keys':1,'bytes':50,'direct_keys':1,'direct_bytes':50,'folders':[],'omitted_folders':0,
+        {'keys':1,'bytes':50,'store_bytes':50,'direct_keys':1,'direct_bytes':50,'direct_store_bytes':50,'folders':[],'omitted_folders':0,
          'largest':[],'next':null}
         """);
   }
@@ -62,19 +64,14 @@ final class DuCommandTest {
   }
 
   @Test
-  void rankingWithoutTheOverheadIsMarked() {
-    respondWithThreePages();
-    assertThat(Run.of(node.url(), "du").err()).contains("rank too low");
-  }
-
-  @Test
   void jsonHasTheTotals() {
     respondWithThreePages();
     assertThat(Run.of(node.url(), "du --limit 1 --json").out())
         .isEqualToIgnoringNewLines(
             """
-            {"keys":6,"bytes":3000,"direct_keys":1,"direct_bytes":50,
-            "folders":[{"prefix":"b/","keys":2,"bytes":1200}],"omitted_folders":3,
+            {"keys":6,"bytes":3000,"store_bytes":3000,
+            "direct_keys":1,"direct_bytes":50,"direct_store_bytes":50,
+            "folders":[{"prefix":"b/","keys":2,"bytes":1200,"store_bytes":1200}],"omitted_folders":3,
             "largest":[{"key":"a/1","bytes":897}]}
             """);
   }

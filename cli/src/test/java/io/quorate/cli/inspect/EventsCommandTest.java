@@ -81,8 +81,7 @@ final class EventsCommandTest {
         """);
     Run run = Run.of(node.url(), "events");
     assertThat(run.out()).hasLineCount(2).contains("the whole (ongoing)");
-    assertThat(run.err())
-        .contains("a was removed", "by prefix on a may be missing", "revert 'my keys/' --at 1.7");
+    assertThat(run.err()).contains("a was removed", "revert 'my keys/' --at 1.7");
     assertThat(Run.of(node.url(), "events --steps").out()).hasLineCount(3).contains("- a step");
   }
 

@@ -13,14 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ReportClientTest {
   private static final String NO_EVENTS = "{'truncated':false,'events':[],'nodes':[]}";
   private static final String NO_FOLDERS =
-      "'direct_keys':0,'direct_bytes':0,'folders':[],'omitted_folders':0,'largest':[]";
+      "'direct_keys':0,'direct_bytes':0,'direct_store_bytes':0,'folders':[],'omitted_folders':0,'largest':[]";
 
   @AutoClose private final ScriptedNode leader = new ScriptedNode("leader");
   @AutoClose private final ScriptedNode follower = new ScriptedNode("follower");
 
   @ParameterizedTest
   @CsvSource({
-    "top, 404, 1, too old for this command; upgrade its nodes to 1.4",
     "du, 403, 1, permission denied: the cause",
     "holder k, 401, 1, the cause; give a valid token",
     "events, 400, 2, the cause"
@@ -45,13 +44,6 @@ final class ReportClientTest {
   }
 
   @Test
-  void upgradedFollowerStandsInForAnOldLeader() {
-    leader.refuse(404, "no such route");
-    follower.respond(NO_EVENTS);
-    assertThat(Run.of(leader.url() + "," + follower.url(), "events").status()).isZero();
-  }
-
-  @Test
   void busyNodeIsRetried() {
     leader.refuse(503, "busy");
     leader.respond(NO_EVENTS);
@@ -60,9 +52,10 @@ final class ReportClientTest {
 
   @Test
   void scanContinuesOnAnotherNode() {
-    leader.respond("{'keys':2,'bytes':20,'remaining_keys':1,'next':'b'," + NO_FOLDERS + "}");
+    leader.respond(
+        "{'keys':2,'bytes':20,'store_bytes':20,'remaining_keys':1,'next':'b'," + NO_FOLDERS + "}");
     leader.refuse(503, "stopping");
-    follower.respond("{'keys':1,'bytes':10,'next':null," + NO_FOLDERS + "}");
+    follower.respond("{'keys':1,'bytes':10,'store_bytes':10,'next':null," + NO_FOLDERS + "}");
     assertThat(Run.of(leader.url() + "," + follower.url(), "du").rows()).contains("30 B in 3 keys");
     assertThat(follower.requests()).singleElement().asString().endsWith("&after=b");
   }

@@ -26,7 +26,7 @@ final class TopCommandTest {
        'slowest':[{'operation':'put','key':'k','status':200,'duration_ms':41.2,'node':'a',
          'client':{'name':'','address':'10.0.0.8'}}],
        'refused':[{'operation':'get','key':null,'reason':'forbidden','count':12,'node':'a'}],
-       'nodes':[{'id':'a','state':'ok','window_ms':2000,'watch_bytes_per_second':2048},{'id':'b','state':'too_old'},
+       'nodes':[{'id':'a','state':'ok','window_ms':2000,'watch_bytes_per_second':2048},{'id':'b','state':'refused','reason':'busy'},
          {'id':'c','state':'unreachable','reason':'timed out'}]}
       """;
 
@@ -47,15 +47,16 @@ final class TopCommandTest {
             "~2.0 KiB/s loop (~100%) feed/ (prefix)",
             "41.2 ms 200 a 10.0.0.8 put k",
             "~12 forbidden a - get -");
-    assertThat(run.err()).contains("b, which is too old", "c, which is unreachable: timed out");
+    assertThat(run.err())
+        .contains("b, which refuses the request: busy", "c, which is unreachable: timed out");
   }
 
   @Test
   void zerosThatAreNoMeasurementAreMarked() {
-    node.respond(ACTIVITY.replace("'too_old'", "'ok','window_ms':0"));
+    node.respond(ACTIVITY.replace("'refused','reason':'busy'", "'ok','window_ms':0"));
     assertThat(Run.of(node.url(), "top --once --interval 1ms").err())
-        .contains("b has only begun to sample", "watches of b are not counted")
-        .doesNotContain("a has only", "watches of a");
+        .contains("b has only begun to sample")
+        .doesNotContain("a has only");
   }
 
   @Test
@@ -63,7 +64,7 @@ final class TopCommandTest {
     node.respond(ACTIVITY);
     assertThat(Run.of(node.url(), "top a/ --json --interval 1ms").out())
         .matches("[ -~]+\n")
-        .contains("\"per_second\":812.5", "too_old");
+        .contains("\"per_second\":812.5", "busy");
     assertThat(node.requests()).containsOnly("/v1/activity?limit=10&prefix=a%2F");
   }
 

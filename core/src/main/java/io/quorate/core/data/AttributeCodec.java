@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  *  lease: length u16 | key
  *  grace: ms i64
  * </pre>
- *
- * Releases before 1.2 reject a grace period as malformed.
  */
 public final class AttributeCodec {
 

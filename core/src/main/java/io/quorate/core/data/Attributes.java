@@ -98,20 +98,6 @@ public record Attributes(
     return receipt != null && receipt.itemDigests() != null;
   }
 
-  Attributes withoutItemDigests() {
-    Receipt plain = receipt == null ? null : receipt.withoutItemDigests();
-    return new Attributes(
-        required,
-        expiresAtMillis,
-        expiry,
-        mutationsAfter,
-        plain,
-        receiptOnly,
-        lease,
-        graceMillis,
-        listed);
-  }
-
   public boolean isNone() {
     return expiresAtMillis == 0
         && !expiry

@@ -54,13 +54,6 @@ public final class Mutation {
         : new Mutation(key, value, epoch, version, attributes.withExpiryShifted(millis));
   }
 
-  /** A copy whose receipt has no {@link ItemDigests}; this mutation itself if it has none. */
-  public Mutation withoutItemDigests() {
-    return attributes.hasItemDigests()
-        ? new Mutation(key, value, epoch, version, attributes.withoutItemDigests())
-        : this;
-  }
-
   /** A receipt-only copy. This mutation must have a receipt. */
   public Mutation toReceiptOnly() {
     return new Mutation(key, null, epoch, version, attributes.toReceiptOnly());

@@ -49,10 +49,6 @@ public record Receipt(
     return SUM_BYTES * sums + INDEX_BYTES * skipped + (digests == null ? 0 : digests.heapBytes());
   }
 
-  Receipt withoutItemDigests() {
-    return new Receipt(id, fingerprint, mutationCount, appendedMillis, sums, skipped, null);
-  }
-
   /** 128 bits of a digest of a request's content. */
   public record Fingerprint(long high, long low) {
 

@@ -21,9 +21,6 @@ import java.util.List;
  *
  * No count is stored. The fingerprint of a list {@linkplain Receipt.Fingerprint#listItems tells}
  * how many items it has, and those without a mutation were skipped.
- *
- * <p>Release 1.0 reads a sequence as a key that no client can send, so it can restore newer
- * backups, unless they have a lease or a number.
  */
 final class ReceiptCodec {
 

@@ -60,15 +60,6 @@ public record Refusal(
     return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0, 0);
   }
 
-  /** The refusal of a feature, named in the plural, that some member may lack. */
-  public static Refusal unsupported(String feature) {
-    return new Refusal(
-        Kind.UNSUPPORTED,
-        feature
-            + " are off, because a node is of an earlier release or has not responded yet;"
-            + " upgrade and start all nodes");
-  }
-
   /** Whether the refusal reports a key's state, as a confirmed read does. */
   public boolean reportsState() {
     return kind == Kind.CONDITION_UNMET
@@ -121,8 +112,6 @@ public record Refusal(
     LEASE_CONFLICT,
     /** The leases that the write deletes have too many keys together. */
     TOO_MANY_LEASED_KEYS,
-    /** Not all members are known to support the request. */
-    UNSUPPORTED,
     /** The idempotency key belongs to an earlier write with different content. */
     OTHER_PAYLOAD,
     /** Too many idempotency keys are kept. */
@@ -133,7 +122,7 @@ public record Refusal(
     SEQUENCE_EXPIRED,
     /** The time of a sequenced write is too far in the future. */
     SEQUENCE_AHEAD,
-    /** The cluster accepts no sequenced writes at present. */
+    /** The leader accepts no sequenced writes. */
     SEQUENCE_UNSUPPORTED,
     /** Another node leads now. */
     MOVED

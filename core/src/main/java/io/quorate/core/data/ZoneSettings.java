@@ -24,10 +24,4 @@ public record ZoneSettings(int writeZones, String leaderZone) {
   public static boolean isName(String text) {
     return NAME.matcher(text).matches();
   }
-
-  /** Whether these settings require more zones than the others, or prefer a new zone. */
-  public boolean addsTo(ZoneSettings other) {
-    return writeZones > other.writeZones
-        || (!leaderZone.isEmpty() && !leaderZone.equals(other.leaderZone));
-  }
 }

@@ -157,13 +157,6 @@ final class Electorate {
     }
   }
 
-  /** Whether there are other nodes, and none has replied with a release that has no policies. */
-  boolean supportsPolicy() {
-    return !isAlone()
-        && peers.stream()
-            .allMatch(peer -> peer.voteReply == null || peer.voteReply.stored() != null);
-  }
-
   /**
    * Whether the leader responds, and enough nodes that this one could serve writes with the default
    * quorum.

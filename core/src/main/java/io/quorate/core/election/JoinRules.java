@@ -23,9 +23,6 @@ public final class JoinRules {
       return "is in this cluster already, under another name";
     } else if (reply.leading()) {
       return "is the leader of another cluster";
-    } else if ((state.policy().isSet() && reply.stored() == null)
-        || (state.zoneSettings().writeZones() > 1 && reply.machine().zone() == null)) {
-      return "is of an earlier release: upgrade it first";
     }
     // A removed node's data is expendable, and may be older than any remembered ancestor.
     return reply.isUninitialised() || reply.removed() || state.descendsFrom(reply.leadership())

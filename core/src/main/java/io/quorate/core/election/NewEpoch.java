@@ -90,9 +90,7 @@ final class NewEpoch {
 
     if (!policy.isSet()) {
       boolean isNew = newCluster || state.clusterIdentity().get().isFreshlyRestored();
-      return isNew && electorate.supportsPolicy()
-          ? settings.firstPolicy(leadership.epoch())
-          : policy;
+      return isNew && !electorate.isAlone() ? settings.firstPolicy(leadership.epoch()) : policy;
     }
     // After a forced election, too few followers may be left for an automatic minimum.
     boolean starved = withoutQuorum && policy.mode() != QuorumPolicy.Mode.FIXED;

@@ -41,10 +41,9 @@ public final class Deduplicator {
       return null;
     }
     if (slots.limit() == 0) {
-      return unsupported("MAX_CLIENT_SLOTS is 0");
-    }
-    if (!state.allowsSequences()) {
-      return unsupported("a node is of an earlier release, or has not responded yet");
+      return new Refusal(
+          Refusal.Kind.SEQUENCE_UNSUPPORTED,
+          "sequenced writes are off, because MAX_CLIENT_SLOTS is 0; use a random Idempotency-Key");
     }
     ClientSlots.LastWrite last = slots.find(sequence.slot());
     if (last != null && last.number() > sequence.number()) {
@@ -53,12 +52,6 @@ public final class Deduplicator {
           "this slot is already at seq=" + last.number() + "; a new write needs a higher seq");
     }
     return checkTime(idempotency.timeMillis(), nowMillis);
-  }
-
-  private static Refusal unsupported(String cause) {
-    return new Refusal(
-        Refusal.Kind.SEQUENCE_UNSUPPORTED,
-        "sequenced writes are off, because " + cause + "; use a random Idempotency-Key");
   }
 
   private @Nullable Refusal checkTime(long sentMillis, long nowMillis) {
@@ -102,6 +95,6 @@ public final class Deduplicator {
         timeMillis,
         results.sums(),
         results.skipped(),
-        state.allowsItemDigests() ? idempotency.itemDigests() : null);
+        idempotency.itemDigests());
   }
 }

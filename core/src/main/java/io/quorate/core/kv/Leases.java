@@ -32,8 +32,6 @@ public final class Leases {
    */
   private static final long MAX_ADDED_BYTES = (long) MAX_KEYS * Key.MAX_BYTES;
 
-  public static final Refusal UNSUPPORTED = Refusal.unsupported("leases");
-
   private static final Refusal TOO_MANY_KEYS =
       new Refusal(
           Refusal.Kind.TOO_MANY_LEASED_KEYS,

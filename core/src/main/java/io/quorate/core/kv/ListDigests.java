@@ -71,7 +71,7 @@ final class ListDigests {
     if (stored != null) {
       return retry.repeats(stored);
     }
-    // The receipt is from a backup, or from a cluster with a node of release 1.2. Refusing would
+    // The receipt is from a backup of release 1.6 or earlier, or was stored by 1.2. Refusing would
     // break the promise to true retries, so the length has to do. But the sums go only to a sender
     // that may read every key, or knows the secret client ID of a sequence.
     return original.sums().isEmpty()

@@ -30,9 +30,6 @@ public sealed interface ReadOnlyBatch {
 
   /** Reads all keys at this cluster time. Only the store's owner may call this method. */
   static ReadOnlyBatch read(NodeState state, List<Change> changes, long timeMillis) {
-    if (!state.allowsTransactions()) {
-      return new Refused(Results.UNSUPPORTED);
-    }
     Store store = state.store();
     List<Key> expired =
         changes.stream()

@@ -16,7 +16,7 @@ public final class Renewals {
 
   /** The resolved request, with the grace periods that its renewals keep. */
   public static WriteRequest keepGrace(WriteRequest request, Store store) {
-    if (!store.expiries().hadGrace()
+    if (!store.expiries().anyWithGrace()
         || !request.anyChange(change -> keptMillis(change, store) > 0)) {
       return request;
     }

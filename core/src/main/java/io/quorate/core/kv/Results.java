@@ -23,8 +23,6 @@ public record Results(List<Found> found, List<Long> sums, List<Integer> skipped)
   /** The limit of the values that one batch gets. A single value may be larger. */
   public static final int MAX_VALUE_BYTES = 4 << 20;
 
-  public static final Refusal UNSUPPORTED = Refusal.unsupported("check, get and add");
-
   public static final Results NONE = new Results(List.of(), List.of(), List.of());
 
   /** A {@link Found} with its revision and its entry. */

@@ -127,11 +127,7 @@ public final class QuorumChanger {
     } else if (followers.size() == 0) {
       return "a single node has no quorums to change";
     }
-    String outdated = state.policy().isSet() ? null : followers.withoutPolicySupport();
-    return outdated == null
-        ? null
-        : outdated
-            + " is of an earlier release, or has not responded: upgrade and start all nodes first";
+    return null;
   }
 
   private @Nullable String rejection(int chosen, Leader leader, long nowNanos) {

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reply to a {@link Heartbeat} of either kind.
  *
- * @param stored null if the node refuses the sender's settings or is a rival leader, and if its
- *     release has no policies
+ * @param stored null if the node refuses the sender's settings or is a rival leader
  */
 public record HeartbeatReply(
     Verdict verdict,
@@ -21,7 +20,7 @@ public record HeartbeatReply(
   /**
    * Where the node runs, and the condition of its disk and its data.
    *
-   * @param zone the process's zone, or empty; null if its release has no zones
+   * @param zone the process's zone, or empty; null if the node reports nothing
    * @param diskFull whether the disk has refused space. The log may still take writes for a while
    * @param diverged whether the node's data is known to differ from that of a majority
    */

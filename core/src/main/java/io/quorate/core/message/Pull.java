@@ -13,8 +13,7 @@ import io.quorate.core.data.ProcessIdentity;
  * @param since the version through which the candidate already has the same state, so that only
  *     newer entries are needed; 0 for everything
  * @param takesWrites whether the candidate is in the receiver's epoch, and applies single writes
- *     wherever they begin and whatever gaps they have. Releases up to 1.1 take them only as a
- *     snapshot, without gaps
+ *     wherever they begin and whatever gaps they have
  */
 public record Pull(
     Leadership leadership,

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The quorum policy that a node stores.
  *
- * @param settings the settings that it stores with the policy; null if it has none, and if its
- *     release does not report them
+ * @param settings the settings that it stores with the policy; null if it has none
  */
 public record ReportedPolicy(QuorumPolicy policy, @Nullable ClusterSettings settings) {
 

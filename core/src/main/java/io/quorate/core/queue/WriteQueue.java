@@ -109,9 +109,7 @@ public final class WriteQueue {
     write.listener.onQueued(write.ticket);
     queued.moveTo(write, State.IN_LINE);
     Leader leader = availability.openLeader();
-    if (leader != null && !state.allowsWaitingWrites()) {
-      queued.refuse(write, Refusal.unsupported("waiting writes"));
-    } else if (leader != null
+    if (leader != null
         && write.options.ticket() == 0
         && throttle.holdsSmallerQuorum(write.request, leader, nowNanos)) {
       // Throttled in its line, the write would claim its keys and so block default writes.

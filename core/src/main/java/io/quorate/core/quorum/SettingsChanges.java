@@ -15,9 +15,7 @@ import java.util.function.Consumer;
  * Changes the settings that later leaders inherit. A change applies on this leader at once, and is
  * <em>committed</em> with the policy that is issued for it.
  *
- * <p>A candidate of an earlier release keeps its own settings. So while a follower runs such a
- * release, or the cluster has no policy, a change is committed only once all followers have stored
- * it.
+ * <p>While the cluster has no policy, a change is committed only once all followers have stored it.
  */
 public final class SettingsChanges {
   /** A change whose outcome is not reported yet. */
@@ -91,7 +89,7 @@ public final class SettingsChanges {
   /** Reports the changes that are committed or have timed out. */
   public void advance(long nowNanos) {
     for (Pending change = oldestFirst.peek(); change != null; change = oldestFirst.peek()) {
-      if (!state.policy().isSet() && mayIssueFirstPolicy()) {
+      if (!state.policy().isSet() && progress.isServing() && followers.size() > 0) {
         minimum.issueWith(members().settings(), nowNanos);
       }
       if (!change.policy.isSet() && state.policy().isSet()) {
@@ -104,11 +102,6 @@ public final class SettingsChanges {
       oldestFirst.remove();
       change.callback.accept(committed);
     }
-  }
-
-  /** A policy locks out releases without policies, so every follower must be known to have them. */
-  private boolean mayIssueFirstPolicy() {
-    return progress.isServing() && followers.size() > 0 && followers.withoutPolicySupport() == null;
   }
 
   private boolean isCommitted(Pending change) {
@@ -125,7 +118,7 @@ public final class SettingsChanges {
    * Without disks, a promotion may lose anything, so a majority always does.
    */
   private int followersNeeded() {
-    boolean ordered = state.policy().isSet() && !followers.anyKeepsOwnSettings();
+    boolean ordered = state.policy().isSet();
     return ordered || state.disk() == Disk.NONE ? (followers.size() + 1) / 2 : followers.size();
   }
 

@@ -56,18 +56,6 @@ public final class FollowerProgress {
    */
   QuorumPolicy storedPolicy = QuorumPolicy.NONE;
 
-  /**
-   * Whether the follower's latest reply to a heartbeat came from a release that has quorum
-   * policies.
-   */
-  boolean supportsPolicy;
-
-  /**
-   * Whether the follower last accepted a heartbeat with a release that neither reports its settings
-   * to a candidate, nor takes them from its voters.
-   */
-  boolean keepsOwnSettings;
-
   /** Whether the follower's latest reply to a heartbeat reported a full disk. */
   boolean diskFull;
 

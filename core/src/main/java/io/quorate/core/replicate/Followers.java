@@ -173,11 +173,6 @@ public final class Followers {
         .toList();
   }
 
-  /** Whether a voter runs a release that would keep its own settings as a candidate. */
-  public boolean anyKeepsOwnSettings() {
-    return count(follower -> follower.keepsOwnSettings) > 0;
-  }
-
   /** How many voters have entered the leader's epoch. */
   public int entered() {
     return count(follower -> follower.entered);
@@ -267,15 +262,6 @@ public final class Followers {
       count += condition.test(follower) ? 1 : 0;
     }
     return count;
-  }
-
-  /** The name of a follower that is not known to support quorum policies; null if all are. */
-  public @Nullable String withoutPolicySupport() {
-    return all.stream()
-        .filter(follower -> !follower.leaving && !follower.supportsPolicy)
-        .map(follower -> follower.name)
-        .findFirst()
-        .orElse(null);
   }
 
   /** Sets the round trip of each follower, by index, from which its first read lease is derived. */

@@ -246,7 +246,6 @@ public final class Replicator {
     }
     follower.recordContact(nowNanos);
     follower.problem = null;
-    follower.supportsPolicy = reply.stored() != null;
     follower.roundTripNanos =
         Math.max(
             nowNanos - follower.heartbeatSentNanos,
@@ -381,7 +380,6 @@ public final class Replicator {
 
   private void recordPolicy(FollowerProgress follower, HeartbeatReply reply) {
     ReportedPolicy stored = reply.stored();
-    follower.keepsOwnSettings = stored == null || stored.settings() == null;
     if (stored != null
         && reply.hasIntactData()
         && stored.policy().epoch() == claim.leadership().epoch()) {

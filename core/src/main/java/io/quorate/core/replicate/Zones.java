@@ -28,9 +28,6 @@ public final class Zones {
   /** The followers that have replied to this leader. */
   private long reported;
 
-  /** The followers whose release has no zones. */
-  private long outdated;
-
   /** The voters of each zone other than the leader's. Derived from {@link #labels}. */
   private long[] otherZones = {};
 
@@ -52,9 +49,7 @@ public final class Zones {
    * have run elsewhere, must have been withdrawn.
    */
   void record(int follower, @Nullable String zone) {
-    long bit = 1L << follower;
-    reported |= bit;
-    outdated = zone == null ? outdated | bit : outdated & ~bit;
+    reported |= 1L << follower;
     String label = zone == null ? "" : zone;
     if (!label.equals(labels.set(follower, label))) {
       onRelabelled();
@@ -115,15 +110,6 @@ public final class Zones {
       zones += unknown && followers.get(follower).voter ? 1 : 0;
     }
     return Math.max(1, zones);
-  }
-
-  /** The name of a follower whose release has no zones; null if none is known. */
-  public @Nullable String withoutSupport() {
-    return followers.stream()
-        .filter(follower -> !follower.leaving && (outdated >> follower.index & 1) != 0)
-        .map(follower -> follower.name)
-        .findFirst()
-        .orElse(null);
   }
 
   /**

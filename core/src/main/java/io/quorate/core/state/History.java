@@ -55,8 +55,6 @@ public final class History {
   /** How often the history was restarted. */
   private long restarts;
 
-  private boolean hadList;
-
   public History(long limitBytes) {
     this.limitBytes = limitBytes;
     this.backlog = new Backlog(limitBytes, 0);
@@ -114,16 +112,6 @@ public final class History {
     return restarts;
   }
 
-  /** Whether a list of writes was added. The log, or another node, may hold it for longer. */
-  boolean hadList() {
-    return hadList;
-  }
-
-  /** The node's data is gone. */
-  void forgetLists() {
-    hadList = false;
-  }
-
   /** Adds the next write, which the leader appended or a snapshot of every write contained. */
   public void append(Mutation mutation, int required) {
     if (mutation.version() <= backlog.last()) {
@@ -134,7 +122,6 @@ public final class History {
       spans.add(new Span(mutation.epoch(), mutation.version() - 1));
     }
     backlog.append(mutation, required);
-    hadList |= mutation.attributes().listed();
     if (!ahead.isEmpty()) {
       backlog.trimTo(limitBytes - bytesOnlyAhead());
     }
@@ -162,7 +149,6 @@ public final class History {
       }
       return;
     }
-    hadList |= write.get(0).attributes().listed();
     for (Mutation mutation : write) {
       ahead.add(mutation);
     }

@@ -84,7 +84,7 @@ public final class IncomingSnapshot {
    * Abandons the arriving snapshot. If it was installed in place, its entries stay in the store,
    * unless the store holds nothing else: then it is emptied.
    */
-  void abandon() {
+  public void abandon() {
     SnapshotInstall abandoned = install;
     interrupted |= abandoned != null;
     if (abandoned != null && abandoned.hasEvicted()) {

@@ -79,10 +79,6 @@ public final class NodeState {
   /** Not stored, because a restart replaces the data in memory. */
   private boolean diverged;
 
-  private MemberSupport memberSupport = MemberSupport.NONE;
-
-  private Consumer<MemberSupport> onSupportChange = supported -> {};
-
   private @Nullable Membership membership;
 
   /** An empty state without a limit on the store's size. */
@@ -370,7 +366,6 @@ public final class NodeState {
   /** Empties the store. */
   void clear() {
     store.clear();
-    history.forgetLists();
     lastVersion = 0;
   }
 
@@ -505,79 +500,6 @@ public final class NodeState {
   /** The identity of the cluster that the data belongs to, which is stored beside the log. */
   public StoredIdentity clusterIdentity() {
     return clusterIdentity;
-  }
-
-  /** What all members are known to support. It is stored beside the log. */
-  public MemberSupport memberSupport() {
-    return memberSupport;
-  }
-
-  public void setMemberSupport(MemberSupport supported) {
-    if (memberSupport != supported) {
-      memberSupport = supported;
-      onSupportChange.accept(supported);
-    }
-  }
-
-  /** Resumes from a stored {@link #memberSupport}, and reports each change of it. */
-  public void attachMemberSupport(MemberSupport stored, Consumer<MemberSupport> onChange) {
-    memberSupport = stored;
-    onSupportChange = onChange;
-  }
-
-  /** What a node must support to hold this data. A node with less would mishandle it. */
-  public MemberSupport requiredSupport() {
-    if (store.receipts().hadItemDigests() || store.clientSlots().hadItemDigests()) {
-      return MemberSupport.ITEM_DIGESTS;
-    }
-    if (store.expiries().hadGrace() || history.hadList()) {
-      return MemberSupport.GRACE;
-    }
-    return store.clientSlots().isInUse()
-            || store.leases().isInUse()
-            || store.receipts().hadResults()
-        ? MemberSupport.SEQUENCES
-        : MemberSupport.NONE;
-  }
-
-  /** Data that already requires a feature keeps out every node that lacks the feature. */
-  private boolean membersSupport(MemberSupport features) {
-    return memberSupport.includes(features) || requiredSupport().includes(features);
-  }
-
-  /** Whether all members recognise the retry of a sequenced write. */
-  public boolean allowsSequences() {
-    return membersSupport(MemberSupport.SEQUENCES);
-  }
-
-  /** Whether all members support checks, gets and adds in a batch. */
-  public boolean allowsTransactions() {
-    return membersSupport(MemberSupport.SEQUENCES);
-  }
-
-  /** Whether all members delete the keys of a lease with the lease. */
-  public boolean allowsLeases() {
-    return membersSupport(MemberSupport.SEQUENCES);
-  }
-
-  /** Whether all members can queue a write until its conditions hold. */
-  public boolean allowsWaitingWrites() {
-    return membersSupport(MemberSupport.SEQUENCES);
-  }
-
-  /** Whether all members can read a value with a grace period. */
-  public boolean allowsGrace() {
-    return membersSupport(MemberSupport.GRACE);
-  }
-
-  /** Whether all members can tell a list of writes from a batch. */
-  public boolean allowsLists() {
-    return membersSupport(MemberSupport.GRACE);
-  }
-
-  /** Whether all members can read a receipt with a digest of each item. */
-  public boolean allowsItemDigests() {
-    return membersSupport(MemberSupport.ITEM_DIGESTS);
   }
 
   public QuorumEvidence quorumEvidence() {

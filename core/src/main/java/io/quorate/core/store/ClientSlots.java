@@ -93,8 +93,6 @@ public final class ClientSlots {
   /** Counts towards the limit. Invariant: the sum of {@link LastWrite#extraSlots}. */
   private int extraSlots;
 
-  private boolean hadItemDigests;
-
   /** The latest time of a dropped receipt. */
   private long horizonMillis = Long.MIN_VALUE;
 
@@ -122,7 +120,6 @@ public final class ClientSlots {
     if (receipt == null || !(receipt.id() instanceof Sequence sequence)) {
       return;
     }
-    hadItemDigests |= receipt.itemDigests() != null;
     long timeMillis = receipt.appendedMillis();
     if (sequence.equals(Sequence.HORIZON)) {
       raiseHorizon(timeMillis, mutation.version());
@@ -227,7 +224,6 @@ public final class ClientSlots {
     oldestFirst.clear();
     size = 0;
     extraSlots = 0;
-    hadItemDigests = false;
     horizonMillis = Long.MIN_VALUE;
     horizonVersion = 0;
   }
@@ -235,11 +231,6 @@ public final class ClientSlots {
   /** Whether the store's data includes a sequenced write. */
   public boolean isInUse() {
     return !bySlot.isEmpty() || horizonVersion > 0;
-  }
-
-  /** Whether a receipt with item digests was added. The history may hold it for longer. */
-  public boolean hadItemDigests() {
-    return hadItemDigests;
   }
 
   /** The number of slots. Any thread may read it. */

@@ -12,7 +12,6 @@ public final class Expiries {
 
   private final ExpirySchedule strict = new ExpirySchedule();
   private final ExpirySchedule withGrace = new ExpirySchedule();
-  private boolean hadGrace;
 
   /** The store now holds {@code now} in this slot instead of {@code before}. */
   void replaced(Slot slot, @Nullable Entry before, @Nullable Entry now) {
@@ -23,7 +22,6 @@ public final class Expiries {
     }
     if (now instanceof Entry.WithGrace added) {
       withGrace.add(added.dueMillis, slot);
-      hadGrace = true;
     } else if (now instanceof Entry.Expiring added) {
       strict.add(added.expiresAtMillis(), slot);
     }
@@ -56,16 +54,8 @@ public final class Expiries {
     return withGrace.anyDue(timeMillis);
   }
 
-  /**
-   * Whether the store has held a value with a grace period, which the history may still contain.
-   */
-  public boolean hadGrace() {
-    return hadGrace;
-  }
-
-  /** The store has been emptied. */
-  void reset() {
-    hadGrace = false;
+  public boolean anyWithGrace() {
+    return withGrace.size() > 0;
   }
 
   public int size() {

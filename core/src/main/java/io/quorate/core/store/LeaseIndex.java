@@ -17,8 +17,6 @@ public final class LeaseIndex {
   /** Invariant: no set is empty. A tree never pauses to resize. */
   private final NavigableMap<Key, Set<Slot>> byLease = new TreeMap<>();
 
-  private boolean inUse;
-
   /** The store now holds {@code now} in this slot instead of {@code before}. */
   void replaced(Slot slot, @Nullable Entry before, @Nullable Entry now) {
     if (before instanceof Entry.Leased removed) {
@@ -30,18 +28,7 @@ public final class LeaseIndex {
     }
     if (now instanceof Entry.Leased added) {
       byLease.computeIfAbsent(added.lease(), first -> new TreeSet<>()).add(slot);
-      inUse = true;
     }
-  }
-
-  /** Whether the store has held a leased value, which the history may still contain. */
-  public boolean isInUse() {
-    return inUse;
-  }
-
-  /** The store has been emptied. */
-  void reset() {
-    inUse = false;
   }
 
   public boolean isEmpty() {

@@ -51,9 +51,6 @@ public final class Receipts {
   /** Invariant: the same receipts as in {@link #byId}. */
   private final TreeMap<Position, Mutation> oldestFirst = new TreeMap<>(Position.ORDER);
 
-  private boolean hadResults;
-  private boolean hadItemDigests;
-
   /** Keeps the mutation's receipt, if it has one, unless a newer one with the same id is held. */
   public void add(Mutation mutation) {
     Receipt receipt = mutation.attributes().receipt();
@@ -81,8 +78,6 @@ public final class Receipts {
     oldestFirst.put(new Position(kept, receipt), kept);
     count(kept, 1);
     Invariants.check(byId.size() == oldestFirst.size(), "both maps have the same receipts");
-    hadResults |= kept.attributes().hasResults();
-    hadItemDigests |= kept.attributes().hasItemDigests();
   }
 
   /** The last mutation of the write with this id; null if none is known. */
@@ -152,19 +147,6 @@ public final class Receipts {
   /** A copy of all receipts, oldest first. */
   public List<Mutation> all() {
     return List.copyOf(oldestFirst.values());
-  }
-
-  /**
-   * Whether a receipt with sums or skipped items was ever added. The history may hold it for longer
-   * than this table.
-   */
-  public boolean hadResults() {
-    return hadResults;
-  }
-
-  /** As {@link #hadResults}, for a receipt with item digests. */
-  public boolean hadItemDigests() {
-    return hadItemDigests;
   }
 
   public int size() {

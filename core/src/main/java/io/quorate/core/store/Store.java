@@ -600,8 +600,6 @@ public final class Store {
     }
     receipts.retain(Set.of());
     clientSlots.clear();
-    leases.reset();
-    expiries.reset();
   }
 
   /** Removes the key if the store holds exactly this version of it. */

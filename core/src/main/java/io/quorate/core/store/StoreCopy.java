@@ -136,8 +136,7 @@ public final class StoreCopy implements Iterator<Mutation> {
         Map.Entry<Key, Entry> held = rest.next();
         next = held.getValue().toMutation(held.getKey());
       } else if (receipts.hasNext()) {
-        // A backup is the way back to release 1.2, which cannot read the digests.
-        next = receipts.next().withoutItemDigests();
+        next = receipts.next();
       }
     }
     return next != null;

@@ -101,20 +101,8 @@ final class Proposer {
       retries.respond(request, original);
       return Proposal.NOT_APPENDED;
     }
-    if (request.anyChange(Change::hasResult) && !state.allowsTransactions()) {
-      return refuse(request, Results.UNSUPPORTED, nowNanos);
-    }
-    if (request.isList() && !state.allowsLists()) {
-      return refuse(request, Refusal.unsupported("lists of writes"), nowNanos);
-    }
     boolean attaches = Leases.attaches(request);
-    if (attaches && !state.allowsLeases()) {
-      return refuse(request, Leases.UNSUPPORTED, nowNanos);
-    }
     if (attaches || request.anyChange(change -> change.reads() || change.ttlMillis() != 0)) {
-      if (!state.allowsGrace() && request.anyChange(change -> change.graceMillis() > 0)) {
-        return refuse(request, Refusal.unsupported("grace periods"), nowNanos);
-      }
       clock.countSleep(nowNanos);
     }
     if (responses.isFull() && !exceedsDefault(request)) {

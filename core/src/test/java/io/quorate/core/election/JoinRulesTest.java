@@ -7,11 +7,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.QuorumPolicy;
-import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.HeartbeatReply;
-import io.quorate.core.message.ReportedPolicy;
 import io.quorate.core.state.NodeState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +32,6 @@ final class JoinRulesTest {
     state.storeMembership(MEMBERS);
   }
 
-  /** The reply of a release that has neither policies nor zones. */
   private static HeartbeatReply reply(Leadership entered) {
     return Cores.accepted(new ProcessIdentity(7, 7), entered, entered, 0);
   }
@@ -52,26 +47,5 @@ final class JoinRulesTest {
     assertThat(rejection(reply(UNKNOWN).with(new HeartbeatReply.News.ForProber(true, null))))
         .isNull();
     assertThat(rejection(reply(UNKNOWN))).contains("holds data of another cluster");
-  }
-
-  @Test
-  void releaseWithoutPoliciesCannotJoinAClusterThatHasOne() {
-    state.storeMembership(
-        MEMBERS.with(new QuorumPolicy(5, 1, 1, QuorumPolicy.Mode.AUTOMATIC, true)));
-
-    assertThat(rejection(reply(Leadership.NONE))).contains("earlier release");
-    assertThat(rejection(reply(Leadership.NONE).with(ReportedPolicy.of(null)))).isNull();
-  }
-
-  @Test
-  void releaseWithoutZonesCannotJoinAClusterThatWritesToTwo() {
-    state.storeMembership(MEMBERS.with(new ZoneSettings(2, "")));
-
-    assertThat(rejection(reply(Leadership.NONE))).contains("earlier release");
-    assertThat(
-            rejection(
-                reply(Leadership.NONE)
-                    .with(new HeartbeatReply.Machine("", false, DiskSpeed.NORMAL, false))))
-        .isNull();
   }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
 import io.quorate.core.Node;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.HeartbeatReply;
@@ -36,5 +38,18 @@ final class LostElectionTest {
 
     assertThat(reply.verdict()).isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(reply.votedFor()).isEqualTo(WINNER);
+  }
+
+  @Test
+  void nodeWithDataDoesNotFollowANewerLeaderThatWasNotElected() {
+    Node node = Cores.follower(new ProcessIdentity(1, 1));
+    Cores.send(node, Cores.heartbeat(LOSER, node.process()), 0);
+    node.state().apply(new Mutation(Key.of("k"), new byte[1], LOSER.epoch(), 1));
+
+    var founder = new Leadership(LOSER.epoch() + 1, 9);
+    HeartbeatReply reply = Cores.send(node, Cores.heartbeat(founder, node.process()), 0);
+
+    assertThat(reply.verdict()).isEqualTo(Reply.Verdict.OTHER_LEADERSHIP);
+    assertThat(reply.votedFor()).isEqualTo(LOSER);
   }
 }

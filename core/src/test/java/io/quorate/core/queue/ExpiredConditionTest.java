@@ -23,7 +23,6 @@ import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
@@ -53,7 +52,6 @@ final class ExpiredConditionTest {
   ExpiredConditionTest() {
     LeaderLimits limits = new TestLimits().make();
     var state = new NodeState(limits.backlogBytes());
-    state.setMemberSupport(MemberSupport.GRACE);
     state.attach(new CatchingUpLog());
     var settings =
         new NodeSettings(

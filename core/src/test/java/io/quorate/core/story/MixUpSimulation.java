@@ -85,17 +85,7 @@ final class MixUpSimulation {
     }
     story.run(random.nextInt(2) * 2_000L);
     intrude(node, missed);
-    if (missed.cluster.equals(ClusterIdentity.NONE)
-        && missed.equals(before)
-        && random.nextBoolean()) {
-      // An earlier release is refused only while the restored cluster has no ID, so it must not
-      // start an election later.
-      story.withoutHeaders = node.name::equals;
-      node.pause();
-    }
     storm();
-    story.withoutHeaders = name -> false;
-    node.resume();
     mount(node, new StoryDisk(story.nextId()));
   }
 

@@ -34,7 +34,6 @@ import java.util.function.Predicate;
  * enable elections                  from now on, nodes do not wait for a promotion
  * use no disks                      a crash loses all data; the start quorum is one follower
  * choose automatic quorums          a lowered minimum rises after 3 s; read leases are short
- * send no cluster IDs               as older releases do
  * label n0=a n1=a n2=b              the zones of these nodes from their next start on
  * start n0 n1 n2                    the first is the leader
  * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
@@ -94,9 +93,6 @@ final class Story {
 
   /** Whether requests name the URL of their receiver. */
   boolean namesReceivers = true;
-
-  /** The nodes that run a release without the cluster header. */
-  Predicate<String> withoutHeaders = name -> false;
 
   /** The nodes whose heartbeats arrive, but not their appends. */
   Predicate<String> hasNarrowLinks = name -> false;
@@ -160,7 +156,6 @@ final class Story {
       case "use" -> durable = false;
       case "choose" ->
           availability = new AvailabilitySettings(true, true, 3_000 * MILLI, 250 * MILLI);
-      case "send" -> withoutHeaders = name -> true;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));

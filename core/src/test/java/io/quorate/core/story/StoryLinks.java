@@ -88,16 +88,12 @@ final class StoryLinks extends NoOpOutbox {
     Consumer<T> respond =
         reply -> {
           long sentMillis = target.node().clusterMillis(story.nowNanos());
-          ClusterHeader responder =
-              story.withoutHeaders.test(target.name)
-                  ? null
-                  : target.node().guard().responseHeader();
+          ClusterHeader responder = target.node().guard().responseHeader();
           Runnable arrives =
               () -> {
                 if (owner.isRunning(process) && opened == sessions) {
                   if (reply instanceof Reply response) {
-                    if (!story.withoutHeaders.test(owner.name)
-                        && process.guard().checkResponse(peer, responder, response) != null) {
+                    if (process.guard().checkResponse(peer, responder, response) != null) {
                       lost.run();
                       return;
                     }
@@ -111,10 +107,7 @@ final class StoryLinks extends NoOpOutbox {
         };
     Runnable handle =
         () -> {
-          String conflict =
-              story.withoutHeaders.test(target.name)
-                  ? null
-                  : conflict(target.node().guard(), sender, members);
+          String conflict = conflict(target.node().guard(), sender, members);
           if (conflict == null) {
             handler.accept(target.node(), respond);
           } else {
@@ -126,16 +119,14 @@ final class StoryLinks extends NoOpOutbox {
   }
 
   private @Nullable String conflict(
-      ClusterIdGuard guard, @Nullable ClusterHeader sender, Membership members) {
+      ClusterIdGuard guard, ClusterHeader sender, Membership members) {
     String conflict = guard.checkRequest(sender);
     return conflict != null ? conflict : guard.checkMembership(sender, members, story.nowNanos());
   }
 
-  private @Nullable ClusterHeader requestHeader(int peer) {
+  private ClusterHeader requestHeader(int peer) {
     String to = story.namesReceivers ? Story.SCHEME + peers.get(peer).name : "";
-    return story.withoutHeaders.test(owner.name)
-        ? null
-        : owner.node().guard().requestHeader(to, story.nowNanos());
+    return owner.node().guard().requestHeader(to, story.nowNanos());
   }
 
   @Override

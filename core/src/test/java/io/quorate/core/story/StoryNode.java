@@ -17,7 +17,6 @@ import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
@@ -79,7 +78,6 @@ final class StoryNode implements Waiter {
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
         durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());
-    state.setMemberSupport(MemberSupport.GRACE);
     Node starting = new Node(settings, state, links, () -> {}, story.nowNanos());
     node = starting;
     run(() -> starting.start(story.nowNanos()));

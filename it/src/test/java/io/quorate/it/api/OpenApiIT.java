@@ -89,11 +89,6 @@ final class OpenApiIT {
           "HEAD /livez 503",
           // a promotion that times out at just that moment
           "POST /v1/promote 503",
-          // only nodes of release 0.1 refuse HTTP/1.0 there
-          "GET /v1/snapshot 505",
-          "HEAD /v1/snapshot 505",
-          "GET /v1/watch 505",
-          "HEAD /v1/watch 505",
           // the response is an endless stream: WatchIT
           "GET /v1/watch 200",
           // likewise: PageIT

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** An installation of release 1.0, upgraded to the current manifests and then to the chart. */
+/** An installation of release 1.6, upgraded to the current manifests and then to the chart. */
 @Tag("soak")
 @Isolated
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class ManifestsIT {
 
-  private static final String RELEASED_COMMIT = "5defef1";
+  private static final String RELEASED_COMMIT = "897de36";
   private static final String RELEASED_IMAGE =
-      System.getProperty("quorate.image.released", "quorate:1.0");
+      System.getProperty("quorate.image.released", "quorate:1.6");
 
   /** Sets the image, fits the pods on one machine, and admits the writer's namespace. */
   private static final String OVERLAY =
@@ -53,10 +53,10 @@ final class ManifestsIT {
       Command.output(new ProcessBuilder("tar", "-xf", archive, "-C", files.toString()));
       apply(kubernetes, overlay(files.resolve("old"), files.resolve("kubernetes"), RELEASED_IMAGE));
       writer.start("http://quorate." + kubernetes.namespace() + ":8080", "", "unused", files);
-      writer.failuresDuring("release 1.0", () -> {});
+      writer.failuresDuring("release 1.6", () -> {});
 
       String current = overlay(files.resolve("new"), Path.of("..", "kubernetes"), Kubernetes.IMAGE);
-      writer.failuresDuring("upgrade from 1.0", () -> apply(kubernetes, current));
+      writer.failuresDuring("upgrade from 1.6", () -> apply(kubernetes, current));
       HelmRelease release = new HelmRelease(kubernetes, "quorate");
       writer.failuresDuring(
           "all pods of the manifests restarted",

@@ -29,7 +29,6 @@ final class LocalClusterIT {
   private static final String RESTORE = "new-data";
   private static final String CLUSTER = "quorate cluster";
   private static final String SWITCHOVER = "quorate switchover";
-  private static final String QUORUMS = "min_write_quorum";
 
   @AutoClose private final Workstation workstation;
   private final Terminal terminal;
@@ -46,9 +45,7 @@ final class LocalClusterIT {
       blocks = {BACKUP, RESTORE})
   @Runs(page = DEPLOY, blocks = CLUSTER)
   @Runs(page = MEMBERSHIP)
-  @Runs(
-      page = UPGRADE,
-      blocks = {SWITCHOVER, QUORUMS})
+  @Runs(page = UPGRADE, blocks = SWITCHOVER)
   void threeNodesAreOperatedAsPrinted() throws IOException {
     operate(3);
   }
@@ -65,7 +62,6 @@ final class LocalClusterIT {
     assertThat(terminal.run(ShellBlock.of(README, KEYS))).contains("}me{", "files/readme");
     terminal.run(ShellBlock.of(BACKUPS, BACKUP));
     moveLeadership();
-    resetQuorumsThroughFollower();
     changeMembers(nodes);
     assertHasReadme(leader());
 
@@ -81,17 +77,6 @@ final class LocalClusterIT {
   /** The leader after the switchover. */
   private NodeClient leader() {
     return workstation.client(1);
-  }
-
-  /** After a rolling upgrade, any node may lead. */
-  private void resetQuorumsThroughFollower() {
-    assertThat(leader().patchConfig("{\"write_quorum\":1}").status()).isEqualTo(200);
-    assertThat(leader().status().path("write_quorum_mode").asText()).isEqualTo("fixed");
-    workstation.awaitReady(0);
-
-    terminal.run(ShellBlock.of(UPGRADE, QUORUMS));
-
-    assertThat(leader().status().path("write_quorum_mode").asText()).isEqualTo("automatic");
   }
 
   private void changeMembers(int nodes) {

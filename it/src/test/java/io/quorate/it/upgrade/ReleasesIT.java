@@ -115,6 +115,7 @@ final class ReleasesIT {
     assertThat(leader.putIfMatch("marked", "late", "w=2", idempotent.header("ETag")).status())
         .isEqualTo(412);
     Replicas.assertConverged(cluster);
+    cluster.nodes().forEach(ReleasesIT::awaitAllFeatures);
 
     refillAfterDiskLoss(cluster, cluster.follower(2));
     Cluster current = Leadership.promote(cluster, cluster.follower(1));
@@ -134,6 +135,14 @@ final class ReleasesIT {
       assertThat(node.client().get("gone", "consistency=local")).isEmpty();
     }
     Replicas.assertConverged(current);
+  }
+
+  /** A follower of the last release learns them from the flags of its leader's heartbeats. */
+  private static void awaitAllFeatures(NodeHandle node) {
+    for (String feature : List.of("sequenced_writes", "transactions", "write_lists")) {
+      Eventually.asserted(
+          () -> assertThat(node.client().status().path(feature).asBoolean()).as(feature).isTrue());
+    }
   }
 
   /** What the node holds of the key, as JSON. */

@@ -40,14 +40,9 @@ public record NodeStatus(
     @MayBeAbsent @Nullable Durability durability,
     long lastVersion,
     int minWriteQuorum,
-    @MayBeAbsent @JsonProperty("min_write_quorum_mode") String minimumMode,
+    @JsonProperty("min_write_quorum_mode") String minimumMode,
     @MayBeAbsent List<Follower> followers,
     @MayBeAbsent List<Completions> completions) {
-
-  /** Older nodes report no mode, because their minimum is always fixed. */
-  public NodeStatus {
-    minimumMode = minimumMode.isEmpty() ? "fixed" : minimumMode;
-  }
 
   record Durability(String fsync) {}
 

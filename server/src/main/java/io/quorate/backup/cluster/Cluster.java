@@ -24,9 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The requests with which a backup reads a cluster. Nodes of release 1.4 serve all. Thread-safe.
- */
+/** The requests with which a backup reads a cluster. Thread-safe. */
 public final class Cluster implements AutoCloseable {
 
   /** The pause between two attempts. */

@@ -35,11 +35,10 @@ final class ActivityParser {
     }
     double refused = body.requireDouble("refused_per_second");
     report.addRefusedRate(refused);
-    JsonObject watchBytes = body.getObject("watch_bytes"); // release 1.4 lacks it
     return new NodeRates(
         addTraffic(report.reads(), body.requireObject("reads")),
         addTraffic(report.writes(), body.requireObject("writes")),
-        watchBytes == null ? null : addTraffic(report.watchBytes(), watchBytes),
+        addTraffic(report.watchBytes(), body.requireObject("watch_bytes")),
         refused,
         body.requireLong("window_ms"));
   }

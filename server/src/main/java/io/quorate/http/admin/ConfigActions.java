@@ -94,10 +94,6 @@ public final class ConfigActions {
           update.unavailable(
               "the settings apply while this node leads, but too few followers have stored them, so the next leader may not; repeat the request when more nodes are up",
               Problem.Outcome.UNKNOWN);
-      case ZONES_UNSUPPORTED ->
-          update.conflict(
-              ErrorCode.FEATURE_UNAVAILABLE,
-              "a follower is of an earlier release, which ignores zones: upgrade all nodes first");
       // A concurrent patch won, so apply this one again on top of it.
       case CONFLICT -> changeSettings(update, ifDeposed);
       case NOT_LEADING -> update.unavailable("this node no longer leads", ifDeposed);

@@ -3,6 +3,7 @@ package io.quorate.http.events;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.MalformedReportException;
+import io.quorate.cluster.LastRelease;
 import io.quorate.events.NodeHistory;
 import io.quorate.http.gather.MemberReport;
 import java.io.IOException;
@@ -20,9 +21,9 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
    * @param covers whether the member audits all requested keys
    * @param forgotten how many audited writes, of any key, the member no longer has
    * @param completeSinceMillis the member knows of no gap in the record after this time, on this
-   *     node's clock; null for release 1.4, which does not say
+   *     node's clock
    */
-  record Audit(boolean covers, long forgotten, @Nullable Long completeSinceMillis) {}
+  record Audit(boolean covers, long forgotten, long completeSinceMillis) {}
 
   /** Reads another member's response to {@link EventsRequest#memberTarget}. */
   static NodePart parse(MemberReport report) {
@@ -59,15 +60,13 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
     return new Audit(
         node.requireBoolean("audited"),
         node.requireLong("forgotten"),
-        node.has("complete_since_ms")
-            ? node.requireLong("complete_since_ms") + offsetMillis
-            : null);
+        node.requireLong("complete_since_ms") + offsetMillis);
   }
 
   /** From when this part has every requested write that the member led; null if that is unknown. */
   @Nullable Long completeSinceMillis() {
     return audit != null && audit.covers() && report.member().isMember()
-        ? audit.completeSinceMillis()
+        ? (Long) audit.completeSinceMillis()
         : null;
   }
 
@@ -75,17 +74,11 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
     return report.body().getBoolean("truncated", false);
   }
 
-  /** Release 1.4 records no administrative requests and deletes by prefix, and lacks the field. */
-  private boolean recordsRequests() {
-    return report.member().self()
-        || report.body().getObjects("nodes").get(0).getBoolean("records_requests", false);
-  }
-
   void write(JsonGenerator json) throws IOException {
     report.write(json);
     if (history != null) {
       json.writeNumberField("started_ms", history.startedMillis());
-      json.writeBooleanField("records_requests", recordsRequests());
+      json.writeBooleanField(LastRelease.EVENTS_FLAG, true);
     }
     if (audit != null) {
       json.writeBooleanField("audited", audit.covers());

@@ -112,7 +112,7 @@ public enum RequestOutcome {
     };
   }
 
-  /** Returns the outcome of a response without a code: a result, or an older leader's error. */
+  /** Returns the outcome of a response without a code: a result, or a proxy's error. */
   public static RequestOutcome of(HttpResponseStatus status) {
     return switch (status.code()) {
       case 200 -> OK;

@@ -33,7 +33,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   /**
    * How often to wait for a leader's peer URL before the client is redirected. The first heartbeat
-   * may lack that URL, and release 0.1 may never send it.
+   * may lack that URL.
    */
   private static final int MAX_WAITS_FOR_URL = 8;
 

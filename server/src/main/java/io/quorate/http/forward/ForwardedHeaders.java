@@ -86,7 +86,7 @@ final class ForwardedHeaders {
     headers
         .set(HttpHeaderNames.HOST, host)
         .add(HttpHeaderNames.VIA, VIA)
-        .set(Exchange.FORWARDED, exchange.caller().forwardedFor()); // counts only after Via
+        .set(Exchange.FORWARDED, exchange.caller().forwardedFor());
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
     SequenceHeader sequence = exchange.fastPathSequence();
     if (sequence != null) {

@@ -51,7 +51,7 @@ final class ForwardedRequest {
   /** For a larger body, the leader is requested to report its progress. */
   private static final int SMALL_BODY_BYTES = 1 << 10;
 
-  /** The slowest upload to a leader that reports no progress, such as one of release 1.0. */
+  /** The slowest upload to a leader that reports no progress, such as one behind a proxy. */
   private static final long MIN_BYTES_PER_SECOND = 16 << 10;
 
   private static final Pattern REDIRECT_TICKET =

@@ -31,8 +31,6 @@ public record MemberReport(
   public enum State {
     OK,
     UNREACHABLE,
-    /** The member's release lacks the route. */
-    TOO_OLD,
     REFUSED;
 
     String label() {
@@ -51,10 +49,6 @@ public record MemberReport(
       byte[] bytes,
       long sentMillis,
       long receivedMillis) {
-    if (status.equals(HttpResponseStatus.NOT_FOUND)) {
-      return withoutBody(
-          member, State.TOO_OLD, "its release is too old for this report; upgrade it");
-    }
     JsonObject body = JsonObject.parse(bytes);
     if (!status.equals(HttpResponseStatus.OK)) {
       return withoutBody(

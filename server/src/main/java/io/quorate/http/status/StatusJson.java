@@ -2,6 +2,7 @@ package io.quorate.http.status;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
+import io.quorate.cluster.LastRelease;
 import io.quorate.command.Resources;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
@@ -103,8 +104,9 @@ public final class StatusJson {
   private static void leadership(JsonGenerator json, ElectionStatus state) throws IOException {
     json.writeStringField("cluster_id", state.clusterId());
     json.writeBooleanField("sequenced_writes", state.sequencedWrites());
-    json.writeBooleanField("transactions", state.transactions());
-    json.writeBooleanField("write_lists", state.writeLists());
+    for (String flag : LastRelease.STATUS_FLAGS) {
+      json.writeBooleanField(flag, true);
+    }
     json.writeBooleanField("unclean", state.unclean());
     json.writeNumberField("granted_epoch", state.votedEpoch());
     json.writeNumberField("min_write_quorum", state.quorums().minimum());

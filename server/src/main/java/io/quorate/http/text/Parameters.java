@@ -1,5 +1,6 @@
 package io.quorate.http.text;
 
+import io.quorate.cluster.LastRelease;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -21,18 +22,6 @@ public final class Parameters {
 
   private static final int MAX_DIGITS = 12;
 
-  /**
-   * May precede the value of {@code w}, so that a release that would ignore {@code zones} refuses
-   * the write.
-   */
-  private static final String ZONED = "zoned:";
-
-  /**
-   * May precede the value of {@code ttl}, so that a release that would ignore {@code grace} refuses
-   * the write.
-   */
-  private static final String GRACED = "graced:";
-
   private Parameters() {}
 
   /** Which of a key's values a read wants. */
@@ -44,9 +33,7 @@ public final class Parameters {
   /** The value of {@code w} without its prefix; empty for the default quorum. */
   public static String quorumText(Query query, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.W, errors);
-    return text.startsWith(ZONED) && query.has(QueryParameter.ZONES)
-        ? text.substring(ZONED.length())
-        : text;
+    return query.has(QueryParameter.ZONES) ? LastRelease.Prefix.ZONED.removeFrom(text) : text;
   }
 
   /** How many followers must acknowledge a write with this {@link #quorumText}. */
@@ -132,8 +119,8 @@ public final class Parameters {
     if (text.isEmpty()) {
       return 0;
     }
-    boolean prefixed = text.startsWith(GRACED) && query.has(QueryParameter.GRACE);
-    return ttlMillis(prefixed ? text.substring(GRACED.length()) : text, errors);
+    boolean hasGrace = query.has(QueryParameter.GRACE);
+    return ttlMillis(hasGrace ? LastRelease.Prefix.GRACED.removeFrom(text) : text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */

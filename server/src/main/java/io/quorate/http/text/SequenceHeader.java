@@ -8,8 +8,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code Idempotency-Key} of a sequenced write. Because of its spaces, release 1.0 refuses the
- * write, whereas it would ignore a new header.
+ * The {@code Idempotency-Key} of a sequenced write.
  *
  * <pre>
  *  "client=" 32hexdigit " slot=" 1*18digit " seq=" 1*18digit " time=" 1*18digit

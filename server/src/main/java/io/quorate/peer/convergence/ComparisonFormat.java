@@ -24,8 +24,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The messages of a comparison, built from the pieces of {@link Bytes}. Releases up to 1.4 respond
- * to them with 404. A change of a layout or of the hash needs a new path.
+ * The messages of a comparison, built from the pieces of {@link Bytes}. A change of a layout or of
+ * the hash needs a new path.
  *
  * <pre>
  *  range     request: leadership | i64 version | key from | key below | i32 max bytes

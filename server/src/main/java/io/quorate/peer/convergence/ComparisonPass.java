@@ -8,9 +8,7 @@ import io.quorate.core.compare.Range;
 import io.quorate.core.compare.RangeRequest;
 import io.quorate.core.compare.Standing;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.peer.convergence.ConvergenceReports.WholeStore;
 import io.quorate.peer.convergence.DigestFormat.BucketSums;
-import io.quorate.peer.link.UnknownRequestException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,11 +31,6 @@ final class ComparisonPass implements Comparison.Port {
     /** With small ranges, and a pause after each. */
     BACKGROUND
   }
-
-  /**
-   * @param needsIdle whether a follower can be compared only while nothing is written
-   */
-  record Result(Convergence report, boolean needsIdle) {}
 
   /** How long a connected follower may take over one request. */
   static final long FOLLOWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -63,10 +56,7 @@ final class ComparisonPass implements Comparison.Port {
   private final Pace pace;
   private final long firstReplyNanos;
   private final Comparison comparison;
-  private final CompletableFuture<Result> result = new CompletableFuture<>();
-
-  /** The followers of releases that cannot compare ranges. */
-  private final Set<Integer> outdated = new HashSet<>();
+  private final CompletableFuture<Convergence> result = new CompletableFuture<>();
 
   /** The followers that have replied. A brief loss of one does not waste a background pass. */
   private final Set<Integer> participants = new HashSet<>();
@@ -115,7 +105,7 @@ final class ComparisonPass implements Comparison.Port {
   }
 
   /** Cancelling the result ends the pass. The end of the leadership cancels it, too. */
-  CompletableFuture<Result> start() {
+  CompletableFuture<Convergence> start() {
     IntStream.rangeClosed(0, cluster.links().size())
         .filter(cluster::isDiverged)
         .forEach(comparison::distrust);
@@ -172,13 +162,7 @@ final class ComparisonPass implements Comparison.Port {
           comparison.onReply(follower, reply);
         },
         failure -> {
-          if (failure.getCause() instanceof UnknownRequestException) {
-            outdated.add(follower);
-            comparison.skip(
-                follower,
-                "is of an earlier release, and is not compared "
-                    + (pace == Pace.BACKGROUND ? "in the background" : "while writes go on"));
-          } else if (System.nanoTime() - deadlineNanos < 0) {
+          if (System.nanoTime() - deadlineNanos < 0) {
             after(RETRY_NANOS, () -> attempt(follower, request, deadlineNanos));
           } else {
             if (failure.getCause() instanceof TimeoutException) {
@@ -210,7 +194,7 @@ final class ComparisonPass implements Comparison.Port {
 
   @Override
   public void completed(Findings findings) {
-    Map<Integer, WholeStore> digests = new HashMap<>();
+    Map<Integer, BucketSums> digests = new HashMap<>();
     List<CompletableFuture<?>> pending = publish(findings);
     for (int follower = 0; follower < cluster.links().size(); follower++) {
       boolean skipped = findings.nodes().get(follower + 1).skipped() != null;
@@ -227,7 +211,7 @@ final class ComparisonPass implements Comparison.Port {
         .handleAsync(
             (delivered, lost) -> ConvergenceReports.of(cluster, version, findings, digests),
             cluster.loop())
-        .thenApply(report -> result.complete(new Result(report, !outdated.isEmpty())))
+        .thenApply(result::complete)
         .exceptionally(result::completeExceptionally);
   }
 
@@ -257,28 +241,12 @@ final class ComparisonPass implements Comparison.Port {
         findings.allAgree());
   }
 
-  /**
-   * Clients get the digest of a follower that was not compared, too. For an earlier release, that
-   * digest replaces the comparison, unless a write invalidates it.
-   */
-  private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, WholeStore> into) {
-    boolean decides = outdated.contains(follower) && isIdle();
-    CompletableFuture<BucketSums> response = wholeStores.request(follower);
-    return (decides ? response : response.orTimeout(DIGEST_TIMEOUT_NANOS, TimeUnit.NANOSECONDS))
-        .thenAcceptAsync(
-            sums ->
-                into.put(follower + 1, new WholeStore(sums, decides && isOfComparedState(sums))),
-            cluster.loop());
-  }
-
-  private boolean isOfComparedState(BucketSums sums) {
-    return sums.leadership().equals(cluster.leader().leadership())
-        && sums.appliedVersion() == version
-        && sums.lastVersion() == version;
-  }
-
-  private boolean isIdle() {
-    return cluster.leader().lastVersion() == version;
+  /** Clients get the digest of a follower that was not compared, too. */
+  private CompletableFuture<?> requestWholeStore(int follower, Map<Integer, BucketSums> into) {
+    return wholeStores
+        .request(follower)
+        .orTimeout(DIGEST_TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
+        .thenAcceptAsync(sums -> into.put(follower + 1, sums), cluster.loop());
   }
 
   private CompletableFuture<byte[]> send(int follower, String path, ByteBuf body) {

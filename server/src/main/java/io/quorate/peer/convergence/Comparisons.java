@@ -2,7 +2,6 @@ package io.quorate.peer.convergence;
 
 import io.quorate.core.view.FollowerView;
 import io.quorate.peer.convergence.ComparisonPass.Pace;
-import io.quorate.peer.convergence.ComparisonPass.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,9 +26,6 @@ public final class Comparisons {
   private static final long POLL_MILLIS = 10;
   private static final int MAX_WAITING = 256;
 
-  /** A cluster counts as idle after this long without a write. */
-  private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
   /** The pause between passes while a difference is known, so that a repair is noticed. */
   private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -42,7 +38,7 @@ public final class Comparisons {
     }
   }
 
-  private record Running(Pace pace, CompletableFuture<Result> result) {}
+  private record Running(Pace pace, CompletableFuture<Convergence> result) {}
 
   private final ComparedCluster cluster;
   private final long heapBytes;
@@ -170,7 +166,7 @@ public final class Comparisons {
             .mapToLong(client -> client.deadlineNanos() - nowNanos)
             .min()
             .orElse(ComparisonPass.FOLLOWER_TIMEOUT_NANOS);
-    CompletableFuture<Result> pass =
+    CompletableFuture<Convergence> pass =
         new ComparisonPass(
                 cluster, differences, wholeStores, version, pace, timeoutNanos, heapBytes)
             .start();
@@ -192,13 +188,11 @@ public final class Comparisons {
         });
   }
 
-  private void onCompleted(Result result, List<Request> clients) {
-    lastReason = result.report().reason();
+  private void onCompleted(Convergence result, List<Request> clients) {
+    lastReason = result.reason();
     for (Request client : clients) {
-      if (result.report().converged() != null || client.isExpired()) {
-        client.response().complete(result.report());
-      } else if (result.needsIdle()) {
-        retryOnceIdle(client, result.report());
+      if (result.converged() != null || client.isExpired()) {
+        client.response().complete(result);
       } else {
         retry(client);
       }
@@ -207,21 +201,5 @@ public final class Comparisons {
 
   private void retry(Request client) {
     enqueue(client.pace(), client.deadlineNanos(), client.response());
-  }
-
-  /** Under writes, another pass would only end with the same report. */
-  private void retryOnceIdle(Request client, Convergence report) {
-    long version = cluster.leader().lastVersion();
-    Runnable check =
-        () -> {
-          if (client.isExpired() || client.response().isDone()) {
-            client.response().complete(report);
-          } else if (cluster.leader().lastVersion() == version || !cluster.isLeading()) {
-            retry(client);
-          } else {
-            retryOnceIdle(client, report);
-          }
-        };
-    cluster.loop().schedule(check, IDLE_NANOS, TimeUnit.NANOSECONDS);
   }
 }

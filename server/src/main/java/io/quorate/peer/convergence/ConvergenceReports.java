@@ -16,17 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Words the findings of a comparison for clients. */
 final class ConvergenceReports {
 
-  /**
-   * The digest of all data of a follower.
-   *
-   * @param comparable whether it is of exactly the state that the leader has read
-   */
-  record WholeStore(BucketSums sums, boolean comparable) {
-    FollowerDigest report(String id, @Nullable Boolean equal) {
-      return new FollowerDigest(id, sums.appliedVersion(), sums.keys(), sums.digest(), equal);
-    }
-  }
-
   private ConvergenceReports() {}
 
   /**
@@ -36,18 +25,16 @@ final class ConvergenceReports {
       ComparedCluster cluster,
       long version,
       Findings findings,
-      Map<Integer, WholeStore> wholeStores) {
+      Map<Integer, BucketSums> wholeStores) {
     Digest own = findings.nodes().get(Findings.LEADER).digest();
     List<FollowerDigest> followers = new ArrayList<>();
     List<String> notCompared = new ArrayList<>();
     for (int node = 1; node < findings.nodes().size(); node++) {
       String id = cluster.idOf(node);
       NodeFindings found = findings.nodes().get(node);
-      WholeStore whole = wholeStores.get(node);
+      BucketSums whole = wholeStores.get(node);
       boolean equal = found.unlikeLeader().isEmpty();
-      if (whole != null && whole.comparable()) {
-        followers.add(whole.report(id, whole.sums().digest().equals(own.hex())));
-      } else if (found.skipped() == null) {
+      if (found.skipped() == null) {
         followers.add(
             new FollowerDigest(
                 id, found.appliedVersion(), found.digest().keys(), found.digest().hex(), equal));
@@ -58,7 +45,8 @@ final class ConvergenceReports {
         followers.add(
             whole == null
                 ? new FollowerDigest(id, applied, null, null, equalSoFar)
-                : whole.report(id, equalSoFar));
+                : new FollowerDigest(
+                    id, whole.appliedVersion(), whole.keys(), whole.digest(), equalSoFar));
         notCompared.add(id + " " + found.skipped());
       }
     }

@@ -7,26 +7,19 @@ import static io.quorate.peer.format.Bytes.writeLeadership;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.compare.Digest;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.store.Entry;
-import io.quorate.core.store.Store;
 import io.quorate.peer.format.Bytes;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The messages with which releases up to 1.4 compare idle replicas, built from the pieces of {@link
- * Bytes}. Later releases use {@link ComparisonFormat} with each other.
+ * The digest of all data of a follower that was not {@linkplain ComparisonFormat compared}, built
+ * from the pieces of {@link Bytes}.
  *
  * <pre>
  *  digests   request: an empty body; reply:
  *            leadership | i64 applied version | i64 last version | i64 keys | text digest | 256 x 32 bytes bucket sum
- *
- *  bucket    request: u8 bucket; reply:
- *            leadership | i32 count | (u16 key length | key | i64 epoch | i64 version | 32 bytes SHA-256) ...
  *
  *  leadership  i64 epoch | i64 id, which the node was in from beginning to end
  * </pre>
@@ -34,7 +27,6 @@ import java.util.Map;
 public final class DigestFormat {
 
   public static final String DIGESTS = "digests";
-  public static final String BUCKET = "bucket";
 
   private DigestFormat() {}
 
@@ -85,24 +77,6 @@ public final class DigestFormat {
     }
     checkEnd(in);
     return new BucketSums(leadership, appliedVersion, lastVersion, keys, digest, sums);
-  }
-
-  static void writeBucket(ByteBuf out, Leadership leadership, Store store, int bucket) {
-    writeLeadership(out, leadership);
-    int start = out.writerIndex();
-    out.writeInt(0);
-    int count = 0;
-    for (Map.Entry<Key, Entry> held : store.entries()) {
-      byte[] value = held.getValue().value();
-      if (value != null && StoreDigester.bucketOf(held.getKey()) == bucket) {
-        byte[] key = held.getKey().bytes();
-        out.writeShort(key.length).writeBytes(key);
-        out.writeLong(held.getValue().epoch()).writeLong(held.getValue().version());
-        out.writeBytes(StoreDigester.digestOf(held.getKey(), held.getValue(), value));
-        count++;
-      }
-    }
-    out.setInt(start, count);
   }
 
   private static String readHash(ByteBuf in) {

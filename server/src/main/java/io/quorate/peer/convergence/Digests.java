@@ -2,7 +2,6 @@ package io.quorate.peer.convergence;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
@@ -37,38 +36,6 @@ public final class Digests {
   /** Responds to a leader that compares digests. */
   public CompletionStage<ReplicationResponse> serveSums() {
     return sums().thenApply(sums -> ok(body -> DigestFormat.writeSums(body, sums)));
-  }
-
-  /**
-   * Responds to a leader that searches for differences; 409 if the leadership changed meanwhile.
-   */
-  public CompletionStage<ReplicationResponse> serveBucket(int bucket) {
-    return currentLeadership()
-        .thenCompose(
-            before ->
-                background
-                    .call(
-                        () ->
-                            ok(
-                                body ->
-                                    DigestFormat.writeBucket(body, before, core.store(), bucket)))
-                    .thenCompose(
-                        response ->
-                            currentLeadership()
-                                .thenApply(
-                                    after ->
-                                        after.equals(before)
-                                            ? response
-                                            : replaceWithConflict(response))));
-  }
-
-  private CompletionStage<Leadership> currentLeadership() {
-    return CompletableFuture.supplyAsync(() -> core.state().epochState().leadership(), loop);
-  }
-
-  private static ReplicationResponse replaceWithConflict(ReplicationResponse response) {
-    response.body().release();
-    return new ReplicationResponse(409, Unpooled.EMPTY_BUFFER);
   }
 
   private static ReplicationResponse ok(Consumer<ByteBuf> writer) {

@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The request with which a leader reads a follower's arrival counts. Its body is empty. A node of
- * an earlier release responds with 404.
+ * The request with which a leader reads a follower's arrival counts. Its body is empty.
  *
  * <pre>
  *  response  i64 received | i64 out of order | i64 skipped | i32 count | (u16 key length | key) ...

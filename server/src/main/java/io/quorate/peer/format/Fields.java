@@ -1,6 +1,5 @@
 package io.quorate.peer.format;
 
-import static io.quorate.peer.format.Bytes.checkEnd;
 import static io.quorate.peer.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
@@ -8,15 +7,13 @@ import java.util.function.Consumer;
 
 /**
  * Optional fields at the end of a message. A release may add one without a new format, because
- * readers skip unknown tags. Since format 7.
+ * readers skip unknown tags.
  *
  * <pre>
  *  fields    (u8 tag | u16 length | bytes) ...      to the end of the message
  * </pre>
  */
 final class Fields {
-
-  static final int SINCE_FORMAT = 7;
 
   private Fields() {}
 
@@ -31,11 +28,6 @@ final class Fields {
     void read(int tag, ByteBuf value);
   }
 
-  /** Whether messages of this format have fields. */
-  static boolean existIn(int format) {
-    return format >= SINCE_FORMAT;
-  }
-
   /** Writes one field, whose value is what the writer appends. */
   static void write(ByteBuf out, int tag, Consumer<ByteBuf> value) {
     int lengthIndex = out.writeByte(tag).writerIndex();
@@ -48,12 +40,11 @@ final class Fields {
   }
 
   /** Reads the rest of a message. */
-  static void read(ByteBuf in, int format, Reader reader) {
-    while (existIn(format) && in.isReadable()) {
+  static void read(ByteBuf in, Reader reader) {
+    while (in.isReadable()) {
       int tag = need(in, 3).readUnsignedByte();
       int length = in.readUnsignedShort();
       reader.read(tag, need(in, length).readSlice(length));
     }
-    checkEnd(in);
   }
 }

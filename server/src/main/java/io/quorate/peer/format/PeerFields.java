@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *  tls       u8 4 | u16 1 | u8 1
  *  config    u8 5 | u16   | config, as documented in {@link MembersFormat}
  *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
- *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
+ *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}
  *  health    u8 8 | u16 9  | i64 requested read lease ns | u8 flags (1 stalled, 2 short of its quorum,
  *            4 the receiver lags)
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *  zones     tags 11 to 13, as documented in {@link ZoneFields}
  *  url       u8 14 | u16   | text URL that the sender advertises to clients; only in replies
  *  committed u8 15 | u16 8 | i64 version of the leader's commit point; only in heartbeats
- *  reserved  tag 16, which release 1.5 sends in replies; skipped
+ *  reserved  tag 16
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -98,11 +98,8 @@ record PeerFields(
           null,
           0);
 
-  /** Writes the fields that are set, if the format has fields. */
-  void write(ByteBuf out, int format) {
-    if (!Fields.existIn(format)) {
-      return;
-    }
+  /** Writes the fields that are set. */
+  void write(ByteBuf out) {
     if (sentMillis != 0) {
       Fields.write(out, TIME, value -> value.writeLong(sentMillis));
     }
@@ -121,7 +118,7 @@ record PeerFields(
     if (members != null) {
       Fields.write(out, MEMBERS, value -> MembersFormat.write(value, members));
     }
-    if (policy != null && format >= Formats.FIRST_WITH_POLICY) {
+    if (policy != null) {
       Fields.write(out, POLICY, value -> MembersFormat.write(value, policy));
     }
     if (!health.equals(LeaderHealth.UNREPORTED)) {
@@ -131,7 +128,7 @@ record PeerFields(
               | (health.receiverLags() ? 4 : 0);
       Fields.write(out, HEALTH, value -> value.writeLong(health.readLeaseNanos()).writeByte(flags));
     }
-    if (settings != null && format >= Formats.FIRST_WITH_POLICY) {
+    if (settings != null) {
       Fields.write(out, SETTINGS, value -> MembersFormat.write(value, settings));
     }
     if (!marks.isEmpty()) {
@@ -163,12 +160,12 @@ record PeerFields(
   }
 
   /** Reads the rest of a message. */
-  static PeerFields read(ByteBuf in, int format) {
+  static PeerFields read(ByteBuf in) {
     if (!in.isReadable()) {
       return NONE;
     }
     FieldCollector collector = new FieldCollector();
-    Fields.read(in, format, collector);
+    Fields.read(in, collector);
     return new PeerFields(
         collector.sentMillis,
         collector.automaticFailover,

@@ -5,6 +5,7 @@ import static io.quorate.peer.format.Bytes.checkEnd;
 import static io.quorate.peer.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
@@ -27,7 +28,6 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
-import io.quorate.core.state.MemberSupport;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,14 +35,13 @@ import java.util.List;
  * The bodies of {@code POST /v1/replication/...} and of their responses, built from the pieces of
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
- * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply,
- * format 8 supports membership changes, format 9 quorum policies, format 10 sequenced writes, and
- * format 11 grace periods. The path of a heartbeat is {@code hello}, and that of a vote request is
- * {@value #VOTE}.
+ * too long. The requests with which release 1.6 opens a link may have an older format, which lacks
+ * their last parts. The path of a heartbeat is {@code hello}, and that of a vote request is {@value
+ * #VOTE}.
  *
  * <pre>
  *  heartbeat u8 format | leadership | process | i64 base
- *            | u8 flags (1 elected, 2 unclean, 4 all members support format 10, 8 and format 11)
+ *            | u8 flags (1 elected, 2 unclean, 4, 8 and 16 always set)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
  *            | i32 min quorum | i64 read lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
@@ -83,6 +82,7 @@ public final class ReplicationFormat {
   public static final String INVITE = "invite";
   public static final String PING = "ping";
 
+  private static final int FIRST_WITH_MEMBERS_EPOCH = 8;
   private static final int FIRST_WITH_PULLS_OF_WRITES = 11;
 
   private ReplicationFormat() {}
@@ -101,22 +101,17 @@ public final class ReplicationFormat {
    * @param sentMillis the cluster's time when the heartbeat was sent; 0 if the leader omits the
    *     field
    */
-  public record HeartbeatMessage(
-      Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis, MemberSupport memberSupport) {}
+  public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis) {}
 
-  public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
+  public static void writeHeartbeat(ByteBuf out, HeartbeatMessage message) {
     LeaderHeartbeat heartbeat = onTheWire(message.heartbeat());
     LeaderInfo leaderInfo = message.leaderInfo();
     Membership members = leaderInfo.members();
-    out.writeByte(format);
+    out.writeByte(Formats.CURRENT);
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
     out.writeLong(heartbeat.mandate().startVersion());
-    out.writeByte(
-        flags(heartbeat.elected(), heartbeat.unclean())
-            | (message.memberSupport().includes(MemberSupport.SEQUENCES) ? 4 : 0)
-            | (message.memberSupport().includes(MemberSupport.GRACE) ? 8 : 0)
-            | (message.memberSupport().includes(MemberSupport.ITEM_DIGESTS) ? 16 : 0));
+    out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()) | LastRelease.HEARTBEAT_FLAGS);
     out.writeLong(heartbeat.progress().lastVersion())
         .writeLong(heartbeat.progress().confirmedVersion());
     out.writeLong(heartbeat.floors().tombstoneFloor()).writeLong(heartbeat.floors().receiptFloor());
@@ -141,7 +136,7 @@ public final class ReplicationFormat {
             ZoneFields.of(members),
             /* advertiseUrl= */ null,
             heartbeat.progress().committedVersion())
-        .write(out, format);
+        .write(out);
   }
 
   /** A probe has the layout of a leader's heartbeat, with no leadership and zeros for the rest. */
@@ -171,8 +166,7 @@ public final class ReplicationFormat {
   }
 
   public static HeartbeatMessage readHeartbeat(ByteBuf in) {
-    int format = Formats.readFormat(in);
-    Leadership leadership = Bytes.readLeadership(in);
+    Leadership leadership = Bytes.readLeadership(body(in));
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 53);
     long base = Bytes.readNumber(in, "start version");
@@ -189,7 +183,7 @@ public final class ReplicationFormat {
     String id = Bytes.readText(in);
     String url = Bytes.readText(in);
     Membership members = MembersFormat.readUrls(in, MembersFormat.readSettings(in));
-    PeerFields fields = PeerFields.read(in, format);
+    PeerFields fields = PeerFields.read(in);
     JointConfig config = fields.config();
     Membership configured = config == null ? members : MembersFormat.with(members, config);
     QuorumPolicy policy = fields.policy();
@@ -213,26 +207,15 @@ public final class ReplicationFormat {
             fields.automaticFailover(),
             fields.leader(),
             fields.encrypted()),
-        fields.sentMillis(),
-        memberSupport(flags));
-  }
-
-  private static MemberSupport memberSupport(int heartbeatFlags) {
-    if ((heartbeatFlags & 4) == 0) {
-      return MemberSupport.NONE;
-    }
-    if ((heartbeatFlags & 8) == 0) {
-      return MemberSupport.SEQUENCES;
-    }
-    return (heartbeatFlags & 16) == 0 ? MemberSupport.GRACE : MemberSupport.ITEM_DIGESTS;
+        fields.sentMillis());
   }
 
   /**
    * Writes an append without its mutations, which are the same for every follower and written
    * separately.
    */
-  public static void writeAppendHead(ByteBuf out, int format, Append append) {
-    out.writeByte(format);
+  public static void writeAppendHead(ByteBuf out, Append append) {
+    out.writeByte(Formats.CURRENT);
     Bytes.writeLeadership(out, append.leadership());
     Bytes.writeProcess(out, append.process());
     out.writeLong(append.confirmedVersion()).writeLong(append.tombstoneFloor());
@@ -250,11 +233,8 @@ public final class ReplicationFormat {
     return append;
   }
 
-  public static void writeSnapshot(ByteBuf out, int format, SnapshotChunk chunk) {
-    out.writeByte(
-        chunk.mutations().stream()
-            .mapToInt(ReplicationFormat::formatFor)
-            .reduce(format, Math::max));
+  public static void writeSnapshot(ByteBuf out, SnapshotChunk chunk) {
+    out.writeByte(Formats.CURRENT);
     writeHead(out, chunk.head());
     Bytes.writeProcess(out, chunk.process());
     out.writeInt(chunk.number()).writeByte(chunk.last() ? 1 : 0);
@@ -277,34 +257,14 @@ public final class ReplicationFormat {
   }
 
   public static SnapshotChunk readSnapshot(ByteBuf in) {
-    int format = Formats.readFormat(in);
-    SnapshotHead head = readHead(in);
+    SnapshotHead head = readHead(body(in));
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 5);
     int number = in.readInt();
     boolean last = in.readByte() != 0;
     List<Mutation> mutations = Bytes.readMutations(in);
     checkEnd(in);
-    if (format < Formats.FIRST_WITH_SEQUENCES) {
-      // Release 1.0 passes on the slots of a restored backup. They must not exclude its nodes.
-      mutations.removeIf(mutation -> mutation.attributes().receiptOnly() && isSequenced(mutation));
-    }
     return new SnapshotChunk(head, process, number, last, mutations);
-  }
-
-  /** The oldest format in which a snapshot may have this mutation. */
-  private static int formatFor(Mutation mutation) {
-    if (mutation.attributes().hasItemDigests()) {
-      return Formats.FIRST_WITH_ITEM_DIGESTS;
-    }
-    if (mutation.attributes().graceMillis() != 0) {
-      return Formats.FIRST_WITH_GRACE;
-    }
-    return isSequenced(mutation) ? Formats.FIRST_WITH_SEQUENCES : Formats.NONE;
-  }
-
-  private static boolean isSequenced(Mutation mutation) {
-    return mutation.attributes().sequence() != null;
   }
 
   private static SnapshotHead readHead(ByteBuf in) {
@@ -334,15 +294,13 @@ public final class ReplicationFormat {
     return new EpochState(leadership, base, (flags & 1) != 0, (flags & 2) != 0, ancestors);
   }
 
-  public static void writeVoteRequest(ByteBuf out, int format, VoteRequest request) {
-    out.writeByte(format);
+  public static void writeVoteRequest(ByteBuf out, VoteRequest request) {
+    out.writeByte(Formats.CURRENT);
     Bytes.writeLeadership(out, request.proposed());
     Bytes.writeLeadership(out, request.resigned());
     out.writeByte(request.force() ? 1 : 0).writeInt(request.initialMinimum());
     out.writeLong(request.readLeaseNanos());
-    if (Formats.supportsMembershipChanges(format)) {
-      out.writeLong(request.membersEpoch());
-    }
+    out.writeLong(request.membersEpoch());
   }
 
   public static VoteRequest readVoteRequest(ByteBuf in) {
@@ -353,20 +311,18 @@ public final class ReplicationFormat {
     boolean force = in.readByte() != 0;
     int minWriteQuorum = in.readInt();
     long readLeaseNanos = in.readLong();
-    long membersEpoch = Formats.supportsMembershipChanges(format) ? need(in, 8).readLong() : 0;
+    long membersEpoch = format >= FIRST_WITH_MEMBERS_EPOCH ? need(in, 8).readLong() : 0;
     checkEnd(in);
     return new VoteRequest(
         candidate, released, force, minWriteQuorum, readLeaseNanos, membersEpoch);
   }
 
-  public static void writePull(ByteBuf out, int format, Pull pull) {
-    out.writeByte(format);
+  public static void writePull(ByteBuf out, Pull pull) {
+    out.writeByte(Formats.CURRENT);
     Bytes.writeLeadership(out, pull.leadership());
     Bytes.writeProcess(out, pull.process());
     out.writeLong(pull.attempt()).writeInt(pull.number()).writeLong(pull.since());
-    if (format >= FIRST_WITH_PULLS_OF_WRITES) {
-      out.writeBoolean(pull.takesWrites());
-    }
+    out.writeBoolean(pull.takesWrites());
   }
 
   public static Pull readPull(ByteBuf in) {
@@ -386,8 +342,8 @@ public final class ReplicationFormat {
     return pull;
   }
 
-  public static void writeInvite(ByteBuf out, int format, Leadership ending) {
-    out.writeByte(format);
+  public static void writeInvite(ByteBuf out, Leadership ending) {
+    out.writeByte(Formats.CURRENT);
     Bytes.writeLeadership(out, ending);
   }
 

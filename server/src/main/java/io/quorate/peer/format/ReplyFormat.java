@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
  *
  *  range     i64 first version | i64 last version
  *
- *  disk speed  0 normal, 1 reduced, 2 slow, 3 stalling. Releases before 1.4 send 0 and ignore it
+ *  disk speed  0 normal, 1 reduced, 2 slow, 3 stalling
  *
  *  verdict   0 accepted, 1 other process, 2 other leadership, 3 other snapshot, 4 read lease,
- *            5 other min quorum, 6 full, 7 other read lease, since format 8: 8 other members
+ *            5 other min quorum, 6 full, 7 other read lease, 8 other members
  * </pre>
  */
 public final class ReplyFormat {
@@ -113,9 +113,9 @@ public final class ReplyFormat {
         PeerFields fields);
   }
 
-  public static void write(ByteBuf out, int format, SentReply<?> message) {
+  public static void write(ByteBuf out, SentReply<?> message) {
     Reply reply = message.reply();
-    out.writeByte(format).writeByte(code(reply.verdict(), format));
+    out.writeByte(Formats.CURRENT).writeByte(code(reply.verdict()));
     Bytes.writeProcess(out, reply.process());
     Bytes.writeLeadership(out, reply.leadership());
     Bytes.writeLeadership(out, reply.votedFor());
@@ -125,7 +125,7 @@ public final class ReplyFormat {
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
     writeRanges(out, reply);
     Bytes.writeText(out, message.nodeId());
-    fields(message).write(out, format);
+    fields(message).write(out);
   }
 
   private static int flags(Reply reply) {
@@ -195,7 +195,7 @@ public final class ReplyFormat {
    */
   public static <R extends Reply> SentReply<R> read(ByteBuf in, Kind<R> kind, SentReply<?> last) {
     Reply before = last.reply();
-    int format = Formats.readFormat(in);
+    Formats.readFormat(in);
     Reply.Verdict verdict = verdict(need(in, 1).readUnsignedByte());
     ProcessIdentity process = Bytes.readProcess(in, before.process());
     Leadership entered = Bytes.readLeadership(in, before.leadership());
@@ -208,7 +208,7 @@ public final class ReplyFormat {
     Holdings.Install install = readInstall(in, before.install());
     VersionRanges ranges = readRanges(in);
     String nodeId = Bytes.readText(in, last.nodeId());
-    PeerFields fields = PeerFields.read(in, format);
+    PeerFields fields = PeerFields.read(in);
     var holdings =
         new Holdings(entered, appliedVersion, lastVersion, (flags & INTACT) != 0, install);
     var responder = new Responder(process, holdings, votedFor, readLeaseLeftNanos);
@@ -321,7 +321,7 @@ public final class ReplyFormat {
     };
   }
 
-  private static int code(Reply.Verdict verdict, int format) {
+  private static int code(Reply.Verdict verdict) {
     return switch (verdict) {
       case ACCEPTED -> 0;
       case WRONG_PROCESS -> 1;
@@ -331,7 +331,7 @@ public final class ReplyFormat {
       case MIN_WRITE_QUORUM_MISMATCH -> 5;
       case READ_LEASE_MISMATCH -> 7;
       case FULL -> 6;
-      case STALE_MEMBERSHIP -> Formats.supportsMembershipChanges(format) ? 8 : 2;
+      case STALE_MEMBERSHIP -> 8;
     };
   }
 

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +73,6 @@ public final class BatchLane implements LanePriority.Lane {
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
   private final SendWindow window;
-  private final IntSupplier format;
   private final Sender sender;
   private final Consumer<Throwable> failed;
   private final LanePriority priority;
@@ -120,18 +118,13 @@ public final class BatchLane implements LanePriority.Lane {
   /** Whether a task is scheduled to send the batch that is held back or paced. */
   private boolean releaseScheduled;
 
-  /**
-   * Starts with no writes.
-   *
-   * @param format the current format of messages to the follower
-   */
+  /** Starts with no writes. */
   public BatchLane(
       FlushScheduler flushScheduler,
       Supplier<Leader> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
       SendWindow window,
-      IntSupplier format,
       Sender sender,
       Consumer<Throwable> failed,
       LanePriority priority) {
@@ -140,7 +133,6 @@ public final class BatchLane implements LanePriority.Lane {
     this.encoder = encoder;
     this.delay = delay;
     this.window = window;
-    this.format = format;
     this.sender = sender;
     this.failed = failed;
     this.priority = priority;
@@ -287,7 +279,7 @@ public final class BatchLane implements LanePriority.Lane {
         ByteBufAllocator.DEFAULT.buffer(ReplicationFormat.APPEND_HEAD_BYTES + (shared ? 0 : bytes));
     try {
       ReplicationFormat.writeAppendHead(
-          body, format.getAsInt(), leader.get().replicator().newAppendRequest(target, mutations));
+          body, leader.get().replicator().newAppendRequest(target, mutations));
       if (shared) {
         body = Unpooled.wrappedBuffer(body, encoder.encodeShared(mutations, bytes));
       } else {

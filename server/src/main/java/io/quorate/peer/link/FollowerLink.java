@@ -18,7 +18,6 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.peer.connect.ConnectionFailure;
 import io.quorate.peer.format.Formats;
@@ -70,8 +69,6 @@ public final class FollowerLink {
   private final Failover failover;
   private final long timeoutNanos;
 
-  private final FormatNegotiator format;
-
   /** The chunks that wait for their injected delay, in order. */
   private final ArrayDeque<SnapshotChunk> delayedChunks = new ArrayDeque<>();
 
@@ -80,22 +77,23 @@ public final class FollowerLink {
   private @Nullable String advertiseUrl;
   private long sentBytes;
 
+  /** The next reply reuses its unchanged parts. */
+  private ReplyFormat.SentReply<?> lastReply = ReplyFormat.NONE;
+
   /** Called after each response to a batch, with the time. */
   private LongConsumer responseListener = nowNanos -> {};
 
   /** Why the follower does not reply; null when it does. */
   private @Nullable String loss;
 
-  /** Whether {@link #loss} is a conflict of cluster or node identity, or of certificates. */
+  /**
+   * Whether {@link #loss} is a conflict of cluster or node identity, of releases or of
+   * certificates.
+   */
   private boolean foreign;
 
   /** Whether {@link #loss} is that the follower loads its data. */
   private boolean starting;
-
-  /** The format of the last reply on this link. */
-  private int repliedFormat = Formats.NONE;
-
-  private Runnable formatListener = () -> {};
 
   FollowerLink(
       int follower,
@@ -105,7 +103,6 @@ public final class FollowerLink {
       Node core,
       Supplier<Leader> leading,
       LinkPool pool,
-      FormatNegotiator format,
       BatchEncoder encoder,
       InjectedDelay delay,
       int connections,
@@ -118,7 +115,6 @@ public final class FollowerLink {
     this.loop = loop;
     this.core = core;
     this.pool = pool;
-    this.format = format;
     this.delay = delay;
     this.pinger = new Pinger(pool, networkRoundTrip, timeoutNanos);
     this.window = new SendWindow(networkRoundTrip, delay, connections);
@@ -129,7 +125,6 @@ public final class FollowerLink {
             encoder,
             delay,
             window,
-            format::next,
             this::sendBatch,
             this::couldNotSend,
             precedence);
@@ -171,26 +166,6 @@ public final class FollowerLink {
 
   public InjectedDelay delay() {
     return delay;
-  }
-
-  /** The newest format of messages that the follower is known to support. */
-  public int format() {
-    return format.negotiated();
-  }
-
-  /** Whether the follower's release supports membership changes. */
-  public boolean supportsMembershipChanges() {
-    return Formats.supportsMembershipChanges(format());
-  }
-
-  /** The features of the follower's release; {@code presumed} until it has replied. */
-  MemberSupport support(MemberSupport presumed) {
-    return repliedFormat == Formats.NONE ? presumed : Formats.supportOf(repliedFormat);
-  }
-
-  /** Sets a listener for the first reply, and for each one in another format. */
-  void setFormatListener(Runnable listener) {
-    formatListener = listener;
   }
 
   /** Bytes of requests on this link since its creation. */
@@ -264,13 +239,7 @@ public final class FollowerLink {
     post(
         Stream.CONTROL,
         ReplicationFormat.HEARTBEAT,
-        body ->
-            ReplicationFormat.writeHeartbeat(
-                body,
-                format.next(
-                    message.leaderInfo().members().config().epoch(),
-                    Formats.requiredBy(core.state())),
-                message),
+        body -> ReplicationFormat.writeHeartbeat(body, message),
         Kind.HEARTBEAT,
         (reply, now) -> {
           if (!core.role().isLeader()) {
@@ -285,11 +254,7 @@ public final class FollowerLink {
     post(
         Stream.CONTROL,
         ReplicationFormat.VOTE,
-        body ->
-            ReplicationFormat.writeVoteRequest(
-                body,
-                format.next(request.membersEpoch(), Formats.requiredBy(core.state())),
-                request),
+        body -> ReplicationFormat.writeVoteRequest(body, request),
         Kind.VOTE,
         (reply, now) -> {
           ElectionLog.onVoteReply(nodeId, request, reply);
@@ -300,7 +265,7 @@ public final class FollowerLink {
   void pull(long number, Pull pull) {
     try {
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-      ReplicationFormat.writePull(body, format.next(), pull);
+      ReplicationFormat.writePull(body, pull);
       sentBytes += body.readableBytes();
       pool.send(Stream.DATA, ReplicationFormat.PULL, body, new PullExchange(number));
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
@@ -313,7 +278,7 @@ public final class FollowerLink {
     post(
         Stream.CONTROL,
         ReplicationFormat.INVITE,
-        body -> ReplicationFormat.writeInvite(body, format.next(), ending),
+        body -> ReplicationFormat.writeInvite(body, ending),
         Kind.PLAIN,
         core.peers()::onTimeoutNowReply);
   }
@@ -337,7 +302,7 @@ public final class FollowerLink {
     post(
         chunk.number() == 0 && chunk.last() ? Stream.DATA : Stream.SNAPSHOT,
         ReplicationFormat.SNAPSHOT,
-        body -> ReplicationFormat.writeSnapshot(body, format.next(), chunk),
+        body -> ReplicationFormat.writeSnapshot(body, chunk),
         Kind.PLAIN,
         (reply, now) -> core.peers().onSnapshotReply(follower, chunk, reply, now));
   }
@@ -381,10 +346,9 @@ public final class FollowerLink {
     Optional<String> tls = TlsFailure.describe(cause).map(failure -> "is unreachable: " + failure);
     String message = tls.orElse(ConnectionFailure.describe(cause));
     foreign = cause instanceof ForeignNodeException || tls.isPresent();
-    boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
     starting = cause instanceof NodeStartingException;
-    String problem = incompatible || starting ? message : "is unreachable: " + message;
-    if (incompatible && !problem.equals(loss)) {
+    String problem = foreign || starting ? message : "is unreachable: " + message;
+    if (foreign && !problem.equals(loss)) {
       LOG.warn("follower {} {}", nodeId, problem);
     } else if (loss == null || (starting && !problem.equals(loss))) {
       LOG.info("follower {} {}", nodeId, problem);
@@ -405,12 +369,8 @@ public final class FollowerLink {
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
-    if (core.state().requiredSupport() != MemberSupport.NONE
-        && format() < Formats.requiredBy(core.state())) {
-      return "is of an earlier release: upgrade it";
-    }
     if (header == null) {
-      return core.guard().checkResponse(follower, null, reply);
+      return "sends no cluster header: check the proxy in between";
     }
     Optional<ClusterHeader> responder = ClusterHeader.parse(header);
     return responder.isEmpty()
@@ -466,15 +426,18 @@ public final class FollowerLink {
       int status = response.status();
       ReplyFormat.SentReply<R> message;
       try {
-        message = format.read(status, response.body(), kind);
-      } catch (Formats.NoCommonFormatException otherRelease) {
-        onLost(requestSession, otherRelease);
-        return;
+        if (status == Formats.UNSUPPORTED_STATUS) {
+          failed(new ForeignNodeException(Formats.read(response.body()).incompatibility()));
+          return;
+        }
+        message = ReplyFormat.read(response.body(), kind, lastReply);
+        lastReply = message;
       } catch (CorruptedFrameException notAReply) {
         String reason =
             switch (status) {
               case 413 -> "its heap is too small for the next value";
-              case Formats.UNSUPPORTED_STATUS -> "it is of an earlier release: upgrade it";
+              case 400 ->
+                  "it cannot read the request; if it is of release 0.1, " + Formats.UPGRADE_STEPS;
               case 401 -> "it rejects this node's credentials: check TLS_CA and CLUSTER_TOKEN";
               case 426 -> "it accepts only TLS, and this node has no TLS_CERT";
               default -> "responded with " + status + " and no valid reply";
@@ -492,10 +455,6 @@ public final class FollowerLink {
       if (conflict != null) {
         onLost(requestSession, new ForeignNodeException(conflict));
         return;
-      }
-      if (checksCluster && repliedFormat != format.negotiated()) {
-        repliedFormat = format.negotiated();
-        formatListener.run();
       }
       nodeId = message.nodeId();
       if (response.proxied()) {
@@ -521,9 +480,6 @@ public final class FollowerLink {
 
     @Override
     public void failed(Throwable cause) {
-      if (requestSession == session) {
-        format.reset();
-      }
       onLost(requestSession, cause);
     }
   }

@@ -28,7 +28,6 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   private final LinkPool pool;
   private final Supplier<ByteBuf> request;
   private final Function<HeartbeatReply, @Nullable String> rejection;
-  private final int requiredFormat;
   private final long deadlineNanos;
 
   /** Completes with why the node cannot join, worded to follow its URL, or else empty. */
@@ -42,9 +41,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
       LinkPool pool,
       Supplier<ByteBuf> request,
       Function<HeartbeatReply, @Nullable String> rejection,
-      int requiredFormat,
       long deadlineNanos) {
-    this.requiredFormat = Math.max(requiredFormat, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
     this.loop = loop;
     this.pool = pool;
     this.request = request;
@@ -87,21 +84,16 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
     // A node with other settings still sends a reply, which names the mismatch.
     boolean hasReply =
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
-    if (!hasReply || !body.isReadable()) {
-      retry("responds with " + status + ", which is not the reply of a node that can join");
-    } else if (body.getUnsignedByte(body.readerIndex()) >= requiredFormat) {
-      checkReply(body);
-    } else {
-      complete(Optional.of("is of an earlier release: upgrade it first"));
-    }
-  }
-
-  private void checkReply(ByteBuf body) {
     try {
-      complete(
-          Optional.ofNullable(
-              rejection.apply(
-                  ReplyFormat.read(body, ReplyFormat.Kind.HEARTBEAT, ReplyFormat.NONE).reply())));
+      if (status == Formats.UNSUPPORTED_STATUS) {
+        complete(Optional.of(Formats.read(body).incompatibility()));
+      } else if (hasReply && body.isReadable()) {
+        HeartbeatReply reply =
+            ReplyFormat.read(body, ReplyFormat.Kind.HEARTBEAT, ReplyFormat.NONE).reply();
+        complete(Optional.ofNullable(rejection.apply(reply)));
+      } else {
+        retry("responds with " + status + ", which is not the reply of a node that can join");
+      }
     } catch (CorruptedFrameException notAReply) {
       retry("responds with something other than the reply of a node");
     }

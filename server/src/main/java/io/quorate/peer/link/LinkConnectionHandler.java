@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
 
   /**
-   * The time per byte, at 16 KiB/s, that a request gets until the follower reports progress.
-   * Earlier releases never do, nor does a node behind a proxy.
+   * The time per byte, at 16 KiB/s, that a request gets until the follower reports progress. A node
+   * behind a proxy never does.
    */
   private static final long UNREPORTED_NANOS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / (16 << 10);
 

@@ -22,14 +22,11 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.connect.PeerConnector;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.LeaderInfo;
 import io.quorate.peer.format.ReplicationFormat;
 import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,9 +59,6 @@ public final class Links implements Outbox {
 
   /** The URLs by which the core knows the other nodes. */
   private List<String> known = List.of();
-
-  /** The format last negotiated with each node, which the next leadership or candidacy reuses. */
-  private final Map<HttpUrl, FormatNegotiator> formats = new HashMap<>();
 
   /** Each node's last reported id, so that a node that is down can be removed by id. */
   private final Map<HttpUrl, String> ids = new HashMap<>();
@@ -159,7 +153,6 @@ public final class Links implements Outbox {
               core(),
               this::leader,
               newPool(url),
-              formats.computeIfAbsent(url, any -> new FormatNegotiator()),
               encoder,
               new InjectedDelay(random.split(), settings.delayOf(links.size())),
               connectionsPerLink,
@@ -169,25 +162,6 @@ public final class Links implements Outbox {
               timeoutNanos));
       links.get(links.size() - 1).cut(cut.contains(url) || url.equals(INVALID_URL));
     }
-    links.forEach(link -> link.setFormatListener(this::updateMemberSupport));
-    updateMemberSupport();
-  }
-
-  /** For a node that has not replied, such as the failed leader, the earlier finding stands. */
-  private void updateMemberSupport() {
-    MemberSupport before = core().state().memberSupport();
-    int members =
-        core().role() instanceof LeaderRole leading
-            ? leading.leader().followers().sizeWithLearner()
-            : links.size();
-    core()
-        .state()
-        .setMemberSupport(
-            links.stream()
-                .limit(members)
-                .map(link -> link.support(before))
-                .min(Comparator.naturalOrder())
-                .orElse(Formats.supportOf(Formats.SUPPORTED.newest())));
   }
 
   private LinkPool newPool(HttpUrl url) {
@@ -267,11 +241,7 @@ public final class Links implements Outbox {
         .get(follower)
         .heartbeat(
             heartbeatNumber,
-            new HeartbeatMessage(
-                heartbeat,
-                leaderInfo(known.get(follower)),
-                sentMillis,
-                core().state().memberSupport()));
+            new HeartbeatMessage(heartbeat, leaderInfo(known.get(follower)), sentMillis));
   }
 
   /**
@@ -282,20 +252,18 @@ public final class Links implements Outbox {
       HttpUrl joiningUrl, @Nullable String replacedUrl, Probe request, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool = newPool(url);
-    // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
-    // one, and no node keeps the leader info of a pre-vote.
+    // Use this node's own index as the receiver's: no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
-    HeartbeatMessage probe = new HeartbeatMessage(request, own, 0, MemberSupport.NONE);
+    HeartbeatMessage probe = new HeartbeatMessage(request, own, 0);
     return new JoinProbe(
             loop,
             pool,
             () -> {
               ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-              ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
+              ReplicationFormat.writeHeartbeat(body, probe);
               return body;
             },
             reply -> core().operator().joinRejection(reply, replacedUrl, System.nanoTime()),
-            Formats.requiredBy(core().state()),
             deadlineNanos)
         .await();
   }

@@ -64,8 +64,7 @@ final class Pinger implements LinkConnectionHandler.Exchange {
   @Override
   public void onResponse(LinkResponse response) {
     inFlight = false;
-    // Releases up to 1.0 respond with 404, which takes a round trip, too.
-    failing = response.status() != 200 && response.status() != 404;
+    failing = response.status() != 200;
     if (!failing) {
       roundTrip.add(System.nanoTime() - sentNanos);
     }

@@ -22,8 +22,6 @@ record RawExchange(CompletableFuture<byte[]> result) implements LinkConnectionHa
     ByteBuf body = response.body();
     if (status == 200) {
       result.complete(Bytes.readBytes(body, body.readableBytes()));
-    } else if (status == 404) {
-      result.completeExceptionally(new UnknownRequestException());
     } else {
       result.completeExceptionally(new IllegalStateException("responded with " + status));
     }

@@ -23,9 +23,6 @@ public interface FollowerReplica extends Replica {
    */
   boolean isReconfiguring();
 
-  /** Whether this node follows a leader whose release has no leases of keys. */
-  boolean leaderLacksLeases();
-
   /** The nodes and default quorum of the cluster, as last known; null before this node has any. */
   @Nullable Membership membership();
 

@@ -30,8 +30,6 @@ public interface LeaderReplica extends Replica {
     UNCOMMITTED,
     /** Nothing was changed: the settings to be replaced are no longer current. */
     CONFLICT,
-    /** Nothing was changed: a follower's release would ignore the zone settings as a leader. */
-    ZONES_UNSUPPORTED,
     /** Nothing was changed: this leadership has ended, and its settings with it. */
     NOT_LEADING
   }

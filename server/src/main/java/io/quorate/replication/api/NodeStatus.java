@@ -124,9 +124,7 @@ public record NodeStatus(
    * @param tolerance how many nodes can be lost before writes stop; null on a follower
    * @param preVote null unless the node is a candidate in its pre-vote
    * @param clusterId null until the nodes have agreed on one
-   * @param sequencedWrites whether the cluster accepts them, as far as this node knows
-   * @param transactions likewise, for batches with check, get or add
-   * @param writeLists likewise, for lists of writes
+   * @param sequencedWrites whether this node accepts them as the leader
    */
   public record ElectionStatus(
       boolean unclean,
@@ -140,9 +138,7 @@ public record NodeStatus(
       @Nullable FaultTolerance tolerance,
       @Nullable PreVoteStatus preVote,
       @Nullable String clusterId,
-      boolean sequencedWrites,
-      boolean transactions,
-      boolean writeLists) {}
+      boolean sequencedWrites) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}

@@ -65,7 +65,7 @@ export class ActivityView {
     showTotals(activity, mark);
     showTraffic('read', activity.reads, mark);
     showTraffic('write', activity.writes, mark);
-    showWatches(activity, mark);
+    showTraffic('watch', activity.watch_bytes, mark);
     const slowest = activity.slowest.map((one, row) => [
       requestCell(one, row),
       String(one.status),
@@ -106,20 +106,6 @@ function showTotals({ reads, writes, refused_per_second: refused, nodes }, mark)
     tile('Writes/s', mark + rate(writes.per_second), byNode('writes_per_second')),
     tile('Refused/s', mark + rate(refused), byNode('refused_per_second')),
   );
-}
-
-/**
- * @param {Activity} activity
- * @param {string} mark precedes each figure
- */
-function showWatches({ watch_bytes: traffic, nodes }, mark) {
-  byId('watches-section').hidden = traffic === undefined;
-  if (traffic) {
-    const uncounted = nodes.filter(node => node.state === 'ok' && node.watch_bytes_per_second === undefined);
-    const notes = uncounted.map(node => `${shortName(node.id)} is too old to count its watches.`);
-    setText(byId('watches-text'), notes.join(' '));
-    showTraffic('watch', traffic, mark);
-  }
 }
 
 /**

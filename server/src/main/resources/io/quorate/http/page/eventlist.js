@@ -22,7 +22,7 @@ export class EventList {
   #history;
   #onlyWarnings = false;
 
-  /** @type {Line[] | null} Null until a node reports incidents. Earlier releases and saved sessions have only events. */
+  /** @type {Line[] | null} Null until a node reports incidents. Saved sessions have only events. */
   #lines = null;
 
   /** @type {Set<string>} The ids of the first steps of the lines that the user has expanded. */

@@ -100,7 +100,7 @@ function assessWithoutFigures(state, nodes) {
  */
 function marginOf(spare, isImpaired) {
   if (spare === undefined) {
-    return 'The leader is too old to say how many nodes may fail';
+    return 'The leader does not say how many nodes may fail';
   }
   if (spare === 0) {
     return isImpaired ? 'No more nodes may fail' : 'No node may fail';
@@ -178,7 +178,7 @@ function unlistedFollowers(status, reports) {
 function gapsOf(reports, nodes) {
   const gaps = nodes
     .filter(node => node.state !== 'unreachable' && node.health === undefined)
-    .map(({ id, reason = 'its release does not report them' }) => `the problems of ${id} are not known: ${reason}`);
+    .map(({ id, reason = 'it does not report them' }) => `the problems of ${id} are not known: ${reason}`);
   if (reports?.ok && reports.body.some(node => node.membership)) {
     gaps.push("this page's node is no member of a cluster, so the problems of other nodes are not known");
   }

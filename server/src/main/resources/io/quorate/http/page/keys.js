@@ -138,7 +138,6 @@ export class Keys {
     }
     const earlier = after ? this.#listing : { folders: [], keys: [] };
     if (ok) {
-      // A leader of release 1.1 or earlier ignores the delimiter, and lists all keys.
       const {
         prefixes = [],
         keys,

@@ -23,7 +23,6 @@ const ABSENCE_LABELS = ['did not respond', 'no response', 'down'];
 
 const UNKNOWN_LABELS = {
   unreachable: ['no record: does not respond now', 'no record'],
-  too_old: ['too old to report its role', 'too old'],
   refused: ['refused the request', 'refused'],
 };
 

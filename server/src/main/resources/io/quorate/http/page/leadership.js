@@ -7,7 +7,7 @@ import { guard } from './guard.js';
 import { shortName } from './names.js';
 import { missingVoters } from './outage.js';
 
-/** When the replicas last agreed. Empty for a single node, and for a release that does not report it. */
+/** When the replicas last agreed. Empty for a single node. */
 function agreementOf({ last_agreement_ms: ms, comparison_reason: reason, followers }) {
   if (ms === undefined || !followers?.length) return '';
   const agreed = ms === null ? 'No comparison has found all replicas equal yet.' : `All replicas last agreed ${duration(ms)} ago.`;

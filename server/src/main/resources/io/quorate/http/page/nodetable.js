@@ -10,7 +10,7 @@ import { withBar, withDetail } from './widgets.js';
 /** @import { Content } from './widgets.js' */
 
 const HEADINGS = ['role', 'zone', 'release', 'uptime', 'lag', 'memory', 'free disk'];
-const ABSENCES = { unreachable: 'no response', too_old: 'too old to report', refused: 'no report' };
+const ABSENCES = { unreachable: 'no response', refused: 'no report' };
 
 /**
  * @param {{nodes: NodeReport[], atMs: number}} lastKnown
@@ -45,7 +45,7 @@ function row(node, leader) {
   const cells = [
     roleOf(node, follower),
     zone ? printable(zone) : quiet(isOk ? 'none' : 'unknown'),
-    node.release ? printable(node.release) : quiet(isOk ? 'an earlier one' : 'unknown'),
+    node.release ? printable(node.release) : quiet('unknown'),
     node.uptime_ms === undefined ? null : duration(node.uptime_ms),
     node.id === leader?.id ? quiet('none') : lagOf(follower),
     memoryOf(node),

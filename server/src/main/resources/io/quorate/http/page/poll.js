@@ -9,7 +9,7 @@ import { onView } from './views.js';
 const TIMEOUT_MS = 6000;
 
 /**
- * Requests a route that older releases lack.
+ * Requests a report.
  * @template T
  * @param {string} path
  * @param {Record<string, string>} parameters
@@ -17,12 +17,11 @@ const TIMEOUT_MS = 6000;
  */
 export async function inspect(path, parameters) {
   const url = `${path}?${new URLSearchParams(parameters).toString()}`;
-  const { ok, status, json, problem } = await request('GET', url, undefined, {}, AbortSignal.timeout(TIMEOUT_MS));
+  const { ok, json, problem } = await request('GET', url, undefined, {}, AbortSignal.timeout(TIMEOUT_MS));
   if (ok && json !== null) {
     return { ok: true, body: /** @type {T} */ (json) };
   }
-  const tooOld = 'this node or the leader is too old to report this; upgrade all nodes';
-  return { ok: false, problem: status === 404 ? tooOld : problem };
+  return { ok: false, problem };
 }
 
 /** @template T */

@@ -15,12 +15,12 @@
  * @property {string} url
  * @property {string} [advertise_url]
  * @property {boolean} self
- * @property {'ok' | 'unreachable' | 'too_old' | 'refused'} state
+ * @property {'ok' | 'unreachable' | 'refused'} state
  * @property {string} [reason]
  * @property {'removed' | 'none'} [membership] present if the responding node is no member
  */
 
-// GET /v1/status and /v1/nodes. Earlier releases lack the optional fields.
+// GET /v1/status and /v1/nodes.
 
 /** @typedef {{kind: string, detail: string, remedy: string, follower?: string}} Problem */
 
@@ -133,7 +133,7 @@
  * @property {boolean} estimated
  * @property {Traffic} reads
  * @property {Traffic} writes
- * @property {Traffic} [watch_bytes]
+ * @property {Traffic} watch_bytes
  * @property {number} refused_per_second
  * @property {(SampledRequest & {duration_ms: number})[]} slowest
  * @property {(SampledRequest & {reason: string, count: number})[]} refused

@@ -124,7 +124,7 @@ async function loadPage(prefix, after) {
 }
 
 /**
- * The sum's `bytes` is what counts towards the store's limit. Earlier releases report only keys and values.
+ * The sum's `bytes` is what counts towards the store's limit.
  * @param {Size[]} sizes
  * @returns {Size}
  */

@@ -10,7 +10,6 @@ import { keysAddress } from './views.js';
 
 const ABSENCES = {
   unreachable: 'does not respond',
-  too_old: 'is too old to report this',
   refused: 'refused the request',
 };
 

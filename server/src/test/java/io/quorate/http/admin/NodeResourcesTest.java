@@ -35,7 +35,7 @@ final class NodeResourcesTest {
                 + "\"release\":\""
                 + Resources.version()
                 + "\","
-                + "\"transport\":\"nio\",\"replication_formats\":\"6-12\","
+                + "\"transport\":\"nio\",\"replication_formats\":\"12-12\","
                 + "\"last_version\":9,\"applied_version\":9,"
                 + "\"confirmed_version\":7,"
                 + "\"held_back_by\":{\"epoch\":2,\"version\":8,\"required\":3,\"acks\":1},"
@@ -45,7 +45,7 @@ final class NodeResourcesTest {
                 + "\"uptime_ms\":1234,\"watchers\":2,"
                 + "\"arrivals\":{\"received\":30,\"out_of_order\":4,\"skipped\":1},"
                 + "\"cluster_id\":\"00000000000000c1\",\"sequenced_writes\":true,\"transactions\":true,"
-                + "\"write_lists\":false,\"unclean\":true,\"granted_epoch\":3,\"min_write_quorum\":2,"
+                + "\"write_lists\":true,\"unclean\":true,\"granted_epoch\":3,\"min_write_quorum\":2,"
                 + "\"min_write_quorum_mode\":\"automatic\",\"write_quorum_mode\":\"automatic\","
                 + "\"lease_ms\":2000,\"lease_left_ms\":1.5,\"serving\":true,\"failover\":\"automatic\",\"spare_nodes\":1,"
                 + "\"failures_tolerated\":1,\"failures_tolerated_reason\":"

@@ -107,7 +107,7 @@ final class GatheredEventsTest {
     addMember(200, report(0, "{}"));
     JsonObject response = events("");
     assertThat(column(response, "nodes", "state"))
-        .containsExactly("ok", "too_old", "refused", "unreachable", "refused", "refused");
+        .containsExactly("ok", "refused", "refused", "unreachable", "refused", "refused");
     assertThat(column(response, "nodes", "reason"))
         .contains(
             "no such token",

@@ -2,8 +2,6 @@ package io.quorate.http.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.access.Client;
 import io.quorate.access.Credentials;
 import io.quorate.access.Secrets;
@@ -59,16 +57,6 @@ final class ForwardedForTest {
     for (String other : List.of("true", "", "host.example", "1.2.3", "[", "[]", ":::", "%")) {
       assertThat(sender.client("shop", other)).as(other).isEqualTo(VIA_SENDER);
     }
-  }
-
-  @Test
-  void headerThatAnOldFollowerHasPassedOnNamesNobody() {
-    HttpHeaders headers =
-        new DefaultHttpHeaders().add("Quorate-Forwarded", "192.0.2.7").add("Via", "1.1 quorate");
-
-    assertThat(ForwardedFor.find(headers)).isEqualTo(ForwardedFor.UNNAMED);
-    assertThat(ForwardedFor.find(headers.set(Exchange.FORWARDED, "192.0.2.8")))
-        .isEqualTo("192.0.2.8");
   }
 
   @Test

@@ -8,11 +8,9 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.KeyRange;
 import io.quorate.http.ReceivedResponse;
-import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import java.util.List;
@@ -215,22 +213,5 @@ final class LeasesTest {
     leader.clusterMillis = Long.MAX_VALUE - 1;
     leader.expiryRetry.complete(true);
     assertThat(wire.call("GET", target).status()).isEqualTo(503);
-  }
-
-  @Test
-  void leasesAreOffWhileAMemberIsOfAnEarlierRelease() {
-    leader.readState(
-        state -> {
-          state.setMemberSupport(MemberSupport.NONE);
-          return state;
-        });
-    put("l?ttl=1h");
-    TestFollower follower = new TestFollower();
-    follower.leaderLacksLeases = true;
-    for (Wire node : List.of(wire, new Wire(follower))) {
-      ReceivedResponse refused = node.put("/v1/kv/a?lease=l", "");
-      refused.assertNotApplied(409);
-      assertThat(refused.text()).contains("\"unsupported\":true");
-    }
   }
 }

@@ -2,7 +2,6 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.state.MemberSupport;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -184,21 +183,5 @@ final class TransactionTest {
     assertThat(add.received()).isEmpty();
     leader.deliver(0, 1);
     add.response().assertNotApplied(409);
-  }
-
-  @Test
-  void clusterWithAnEarlierReleaseRefusesOnlyTheNewItems() {
-    leader.readState(
-        state -> {
-          state.setMemberSupport(MemberSupport.NONE);
-          return state;
-        });
-    for (String item : List.of(ADD, GET)) {
-      ReceivedResponse refused = batch(item);
-      refused.assertNotApplied(409);
-      assertThat(text(refused)).contains("'unsupported':true");
-    }
-    assertThat(batch("{'op':'delete','key':'a'},{'op':'delete','key':'b'}").status())
-        .isEqualTo(200);
   }
 }

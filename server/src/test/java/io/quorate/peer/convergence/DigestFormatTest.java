@@ -12,7 +12,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Store;
 import io.quorate.peer.convergence.DigestFormat.BucketSums;
-import java.util.HexFormat;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -35,24 +34,10 @@ final class DigestFormatTest {
     return out;
   }
 
-  private ByteBuf bucket() {
-    ByteBuf out = Unpooled.buffer();
-    DigestFormat.writeBucket(out, LEADERSHIP, store, StoreDigester.bucketOf(Key.of("k")));
-    return out;
-  }
-
   @Test
   void sumsAreReadAsTheyWereWritten() {
     assertThat(DigestFormat.readSums(sums()))
         .isEqualTo(BucketSums.of(LEADERSHIP, StoreDigester.of(store), 6, 7));
-  }
-
-  @Test
-  void bucketHasItsReleasedLayout() {
-    ByteBuf expected = Unpooled.buffer().writeLong(3).writeLong(-9).writeInt(1);
-    expected.writeShort(1).writeByte('k').writeLong(3).writeLong(7);
-    expected.writeBytes(HexFormat.of().parseHex(StoreDigester.of(store).hex()));
-    assertThat(bucket()).isEqualTo(expected);
   }
 
   @Test

@@ -17,10 +17,10 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.PlainReply;
+import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.peer.format.ReplyFormat.SentReply;
-import io.quorate.peer.link.FormatNegotiator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -45,29 +45,32 @@ final class FormatsTest {
   private static final SentReply<Reply> ACKNOWLEDGEMENT =
       ReplyFormatTest.sent(
           new Acknowledgement(ReplyFormatTest.responder(true), ReplyFormatTest.ACKNOWLEDGED));
+
+  /** The offset of the flags in a heartbeat. */
+  private static final int HEARTBEAT_FLAGS = 41;
+
   private static final Consumer<ByteBuf> UNKNOWN_FIELD =
       out -> Fields.write(out, 255, value -> value.writeLong(7));
 
   /** One message of each kind, in hexadecimal. */
-  private static Map<String, String> messages(int format) {
+  private static Map<String, String> messages() {
     Map<String, String> messages = new LinkedHashMap<>();
-    messages.put("hello", hex(out -> ReplicationFormat.writeHeartbeat(out, format, HEARTBEAT)));
+    messages.put("hello", hex(out -> ReplicationFormat.writeHeartbeat(out, HEARTBEAT)));
     messages.put(
         "append",
         hex(
             out -> {
               Append append = new Append(LEADERSHIP, PROCESS, 40, 12, MUTATIONS);
-              ReplicationFormat.writeAppendHead(out, format, append);
+              ReplicationFormat.writeAppendHead(out, append);
               Bytes.writeMutations(out, MUTATIONS);
             }));
     SnapshotChunk chunk = new SnapshotChunk(HEAD, PROCESS, 6, true, MUTATIONS);
-    messages.put("snapshot", hex(out -> ReplicationFormat.writeSnapshot(out, format, chunk)));
-    messages.put(
-        "grant", hex(out -> ReplicationFormat.writeVoteRequest(out, format, VOTE_REQUEST)));
-    messages.put("pull", hex(out -> ReplicationFormat.writePull(out, format, PULL)));
-    messages.put("invite", hex(out -> ReplicationFormat.writeInvite(out, format, LEADERSHIP)));
-    messages.put("refusal", hex(out -> ReplyFormat.write(out, format, REPLY)));
-    messages.put("acknowledgement", hex(out -> ReplyFormat.write(out, format, ACKNOWLEDGEMENT)));
+    messages.put("snapshot", hex(out -> ReplicationFormat.writeSnapshot(out, chunk)));
+    messages.put("grant", hex(out -> ReplicationFormat.writeVoteRequest(out, VOTE_REQUEST)));
+    messages.put("pull", hex(out -> ReplicationFormat.writePull(out, PULL)));
+    messages.put("invite", hex(out -> ReplicationFormat.writeInvite(out, LEADERSHIP)));
+    messages.put("refusal", hex(out -> ReplyFormat.write(out, REPLY)));
+    messages.put("acknowledgement", hex(out -> ReplyFormat.write(out, ACKNOWLEDGEMENT)));
     return messages;
   }
 
@@ -81,7 +84,7 @@ final class FormatsTest {
     return out;
   }
 
-  /** The same messages as release 0.1 wrote them. */
+  /** The same messages in format 6, with which release 1.6 opens a link. */
   private static Map<String, String> released() throws IOException {
     try (InputStream file = FormatsTest.class.getResourceAsStream("messages-of-format-6.txt")) {
       byte[] bytes = Objects.requireNonNull(file).readAllBytes();
@@ -94,36 +97,50 @@ final class FormatsTest {
     }
   }
 
-  @Test
-  void messagesOfFormat6MatchTheReleasedBytes() throws IOException {
-    assertThat(messages(6)).isEqualTo(released());
+  private static ByteBuf released(String kind) throws IOException {
+    return Unpooled.wrappedBuffer(
+        ByteBufUtil.decodeHexDump(Objects.requireNonNull(released().get(kind))));
   }
 
   @Test
-  void messagesOfFormat7OnlyAddFieldsAtTheEndOfThoseOfFormat6() throws IOException {
-    Map<String, String> messages = messages(7);
+  void messagesOnlyAddToThoseOfFormat6() throws IOException {
+    Map<String, String> messages = messages();
     released()
         .forEach(
-            (kind, bytes) -> assertThat(messages.get(kind)).startsWith("07" + bytes.substring(2)));
+            (kind, bytes) -> {
+              byte[] expected = ByteBufUtil.decodeHexDump(bytes);
+              expected[0] = Formats.CURRENT;
+              if (kind.equals("hello")) {
+                expected[HEARTBEAT_FLAGS] |= (byte) (4 | 8 | 16); // release 1.6 needs them
+              }
+              assertThat(messages.get(kind)).startsWith(ByteBufUtil.hexDump(expected));
+            });
     assertThat(messages).hasSameSizeAs(released());
   }
 
   @Test
-  void unknownFieldIsSkipped() {
-    ByteBuf heartbeat = written(out -> ReplicationFormat.writeHeartbeat(out, 7, HEARTBEAT));
-    UNKNOWN_FIELD.andThen(UNKNOWN_FIELD).accept(heartbeat);
-    assertThat(ReplicationFormat.readHeartbeat(heartbeat)).isEqualTo(HEARTBEAT);
-    ByteBuf reply = written(out -> ReplyFormat.write(out, 7, REPLY));
-    UNKNOWN_FIELD.accept(reply);
-    assertThat(ReplyFormat.read(reply, ReplyFormat.Kind.APPEND, ReplyFormat.NONE)).isEqualTo(REPLY);
+  void requestsOfFormat6AreRead() throws IOException {
+    assertThat(ReplicationFormat.readHeartbeat(released("hello"))).isEqualTo(HEARTBEAT);
+    assertThat(ReplicationFormat.readAppend(released("append")).mutations())
+        .hasSameSizeAs(MUTATIONS);
+    assertThat(ReplicationFormat.readSnapshot(released("snapshot")).head()).isEqualTo(HEAD);
+    assertThat(ReplicationFormat.readVoteRequest(released("grant")))
+        .usingRecursiveComparison()
+        .ignoringFields("membersEpoch")
+        .isEqualTo(VOTE_REQUEST);
+    assertThat(ReplicationFormat.readPull(released("pull")))
+        .isEqualTo(new Pull(LEADERSHIP, PROCESS, 5, 6, 38, false));
+    assertThat(ReplicationFormat.readInvite(released("invite"))).isEqualTo(LEADERSHIP);
   }
 
   @Test
-  void messageOfFormat6HasNoFields() {
-    ByteBuf heartbeat = written(out -> ReplicationFormat.writeHeartbeat(out, 6, HEARTBEAT));
-    UNKNOWN_FIELD.accept(heartbeat);
-    assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(heartbeat))
-        .isInstanceOf(CorruptedFrameException.class);
+  void unknownFieldIsSkipped() {
+    ByteBuf heartbeat = written(out -> ReplicationFormat.writeHeartbeat(out, HEARTBEAT));
+    UNKNOWN_FIELD.andThen(UNKNOWN_FIELD).accept(heartbeat);
+    assertThat(ReplicationFormat.readHeartbeat(heartbeat)).isEqualTo(HEARTBEAT);
+    ByteBuf reply = written(out -> ReplyFormat.write(out, REPLY));
+    UNKNOWN_FIELD.accept(reply);
+    assertThat(ReplyFormat.read(reply, ReplyFormat.Kind.APPEND, ReplyFormat.NONE)).isEqualTo(REPLY);
   }
 
   @Test
@@ -131,60 +148,20 @@ final class FormatsTest {
     ByteBuf field = written(UNKNOWN_FIELD);
     for (int length = 1; length < field.readableBytes(); length++) {
       ByteBuf cut = field.copy(0, length);
-      assertThatThrownBy(() -> Fields.read(cut, 7, (tag, value) -> {}))
+      assertThatThrownBy(() -> Fields.read(cut, (tag, value) -> {}))
           .isInstanceOf(CorruptedFrameException.class);
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"6-7,6-7,7", "6-7,6-6,6", "6-7,7-8,7", "6-7,5-6,6", "6-7,8-9,0", "6-7,4-5,0"})
-  void newestCommonFormatIsUsed(String one, String other, int common) {
-    assertThat(Formats.parse(one).newestCommon(Formats.parse(other))).isEqualTo(common);
-    assertThat(Formats.parse(other).newestCommon(Formats.parse(one))).isEqualTo(common);
+  @CsvSource({"6-11,false", "6-12,true", "12-12,true", "12-13,true", "13-14,false"})
+  void nodeIsCompatibleIfItHasTheCurrentFormat(String formats, boolean compatible) {
+    assertThat(Formats.parse(formats).isCompatible()).isEqualTo(compatible);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "6", "6-", "-7", "6-7,9", "٦-٧", "1234-1235"})
   void malformedFormatRangeIsRefused(String text) {
     assertThatThrownBy(() -> Formats.parse(text)).isInstanceOf(CorruptedFrameException.class);
-  }
-
-  @Test
-  void leaderUsesTheFormatOfTheFollowersResponse() {
-    FormatNegotiator negotiator = new FormatNegotiator();
-    assertThat(negotiator.next()).isEqualTo(6);
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
-    assertThat(negotiator.next()).isEqualTo(7);
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 6, REPLY)), ReplyFormat.Kind.APPEND);
-    assertThat(negotiator.next()).isEqualTo(6);
-  }
-
-  @Test
-  void leaderReturnsToTheOldestFormatAfterADowngrade() {
-    FormatNegotiator negotiator = new FormatNegotiator();
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
-    ByteBuf refusal = Unpooled.copiedBuffer("{\"status\":400}", StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> negotiator.read(400, refusal, ReplyFormat.Kind.APPEND))
-        .isInstanceOf(CorruptedFrameException.class);
-    assertThat(negotiator.next()).isEqualTo(6);
-  }
-
-  @Test
-  void leaderStartsWithTheOldestFormatAfterALostConnection() {
-    FormatNegotiator negotiator = new FormatNegotiator();
-    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)), ReplyFormat.Kind.APPEND);
-    negotiator.reset();
-    assertThat(negotiator.next()).isEqualTo(6);
-    assertThat(negotiator.negotiated()).isEqualTo(7);
-  }
-
-  @Test
-  void leaderUsesANewerFormatIfTheFollowerRefusesTheOldest() {
-    FormatNegotiator negotiator = new FormatNegotiator();
-    ByteBuf refusal = written(new Formats(7, 8)::write);
-    assertThatThrownBy(
-            () -> negotiator.read(Formats.UNSUPPORTED_STATUS, refusal, ReplyFormat.Kind.APPEND))
-        .isInstanceOf(CorruptedFrameException.class);
-    assertThat(negotiator.next()).isEqualTo(8);
   }
 }

@@ -33,9 +33,9 @@ final class PeerFieldsTest {
       new Membership(List.of("http://a", "http://b:1"), 1, 3, 100, 1000)
           .with(new JointConfig(7, 0b01, 0b11, 1, JointConfig.NO_NODE));
 
-  private static ByteBuf written(PeerFields fields, int format) {
+  private static ByteBuf written(PeerFields fields) {
     ByteBuf out = Unpooled.buffer();
-    fields.write(out, format);
+    fields.write(out);
     return out;
   }
 
@@ -63,12 +63,12 @@ final class PeerFieldsTest {
                 NONE),
             basicFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED, NONE),
             EMPTY)) {
-      assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
+      assertThat(PeerFields.read(written(fields))).isEqualTo(fields);
     }
   }
 
   @Test
-  void policyNeedsItsFormatButHealthDoesNot() {
+  void policyAndHealthAreReadAsTheyWereWritten() {
     QuorumPolicy policy = new QuorumPolicy(7, 3, 63, QuorumPolicy.Mode.LOWERED, true);
     for (LeaderHealth health :
         List.of(
@@ -77,38 +77,21 @@ final class PeerFieldsTest {
             LeaderHealth.UNREPORTED.withReceiverLagging(true))) {
       PeerFields fields = basicFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
 
-      assertThat(PeerFields.read(written(fields, 9), 9)).isEqualTo(fields);
-      assertThat(PeerFields.read(written(fields, 8), 8))
-          .isEqualTo(basicFields(1, true, 0, false, CONFIG, null, null, health, NONE));
+      assertThat(PeerFields.read(written(fields))).isEqualTo(fields);
     }
   }
 
   @Test
   void unsetFieldsAreOmitted() {
-    assertThat(written(EMPTY, 7).isReadable()).isFalse();
-  }
-
-  @Test
-  void earlierFormatHasNoFields() {
-    ByteBuf out =
-        written(basicFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED, NONE), 6);
-    assertThat(out.isReadable()).isFalse();
-    assertThat(PeerFields.read(out, 6)).isEqualTo(EMPTY);
+    assertThat(written(EMPTY).isReadable()).isFalse();
   }
 
   @Test
   void fieldsOfALaterReleaseAreSkipped() {
-    ByteBuf out = written(basicFields(1, true, 0, false, null, null, null, UNREPORTED, NONE), 7);
+    ByteBuf out = written(basicFields(1, true, 0, false, null, null, null, UNREPORTED, NONE));
     Fields.write(out, 99, value -> value.writeLong(1));
-    assertThat(PeerFields.read(out, 7))
+    assertThat(PeerFields.read(out))
         .isEqualTo(basicFields(1, true, 0, false, null, null, null, UNREPORTED, NONE));
-  }
-
-  @Test
-  void narrowLinksFieldOfAnEarlierReleaseIsSkipped() {
-    ByteBuf out = Unpooled.buffer();
-    Fields.write(out, 16, value -> value.writeByte(1));
-    assertThat(PeerFields.read(out, 12)).isEqualTo(EMPTY);
   }
 
   @Test
@@ -117,8 +100,7 @@ final class PeerFieldsTest {
       for (int bytes : new int[] {0, 7, 9}) {
         ByteBuf out = Unpooled.buffer();
         Fields.write(out, tag, value -> value.writeZero(bytes));
-        assertThatThrownBy(() -> PeerFields.read(out, 7))
-            .isInstanceOf(CorruptedFrameException.class);
+        assertThatThrownBy(() -> PeerFields.read(out)).isInstanceOf(CorruptedFrameException.class);
       }
     }
   }
@@ -131,7 +113,7 @@ final class PeerFieldsTest {
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED, NONE),
             basicFields(
                 0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED, NONE))) {
-      ByteBuf field = written(fields, 8);
+      ByteBuf field = written(fields);
       int tag = field.readUnsignedByte();
       ByteBuf complete = field.readSlice(field.readUnsignedShort());
       for (int length = 0; length <= complete.readableBytes() + 1; length++) {
@@ -139,9 +121,9 @@ final class PeerFieldsTest {
         ByteBuf out = Unpooled.buffer();
         Fields.write(out, tag, to -> to.writeBytes(value));
         if (length == complete.readableBytes()) {
-          assertThat(PeerFields.read(out, 8)).isEqualTo(fields);
+          assertThat(PeerFields.read(out)).isEqualTo(fields);
         } else {
-          assertThatThrownBy(() -> PeerFields.read(out, 8))
+          assertThatThrownBy(() -> PeerFields.read(out))
               .as("tag %d, %d bytes", tag, length)
               .isInstanceOf(CorruptedFrameException.class);
         }
@@ -153,16 +135,16 @@ final class PeerFieldsTest {
   @CsvSource({"2, -1", "-2, -1", "-1, 2", "-1, -128"})
   void nodeOutsideTheMembersIsRefused(int learner, int replaced) {
     Membership wrong = MEMBERS.with(new JointConfig(7, 0b11, 0b11, learner, replaced));
-    ByteBuf out = written(basicFields(0, null, 0, false, null, wrong, null, UNREPORTED, NONE), 8);
-    assertThatThrownBy(() -> PeerFields.read(out, 8)).isInstanceOf(CorruptedFrameException.class);
+    ByteBuf out = written(basicFields(0, null, 0, false, null, wrong, null, UNREPORTED, NONE));
+    assertThatThrownBy(() -> PeerFields.read(out)).isInstanceOf(CorruptedFrameException.class);
   }
 
   @Test
-  void quorumMarksNeedNoNewFormat() {
+  void quorumMarksAreReadAsTheyWereWritten() {
     var marks =
         new QuorumMarks(new Leadership(3, 9), List.of(new Revision(3, 8), new Revision(1, 2)));
     PeerFields fields = basicFields(1, true, 0, false, null, null, null, UNREPORTED, marks);
-    assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
+    assertThat(PeerFields.read(written(fields))).isEqualTo(fields);
   }
 
   /** Fields without settings, zones and URL. */

@@ -16,7 +16,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
-import io.quorate.core.data.Sequence;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -32,7 +31,6 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.peer.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.replication.AlteredBodies;
 import java.util.Collections;
@@ -41,12 +39,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 public class ReplicationFormatTest {
 
-  static final int FORMAT = Formats.SUPPORTED.newest();
   static final Leadership LEADERSHIP = new Leadership(3, -7);
   private static final Leadership EARLIER = new Leadership(2, Long.MIN_VALUE);
   static final ProcessIdentity PROCESS = new ProcessIdentity(0x1234_5678_9abc_def0L, -2);
@@ -90,8 +85,7 @@ public class ReplicationFormatTest {
               null,
               LeaderInfo.UNKNOWN_INDEX,
               false),
-          0,
-          MemberSupport.NONE);
+          0);
   static final VoteRequest VOTE_REQUEST = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38, true);
   private static final EpochState EPOCH_STATE =
@@ -114,7 +108,7 @@ public class ReplicationFormatTest {
   void probeIsReadAsItWasWritten() {
     for (boolean takeover : List.of(false, true)) {
       var probe = new Probe(new SharedSettings(2, 7), takeover);
-      var message = new HeartbeatMessage(probe, HEARTBEAT.leaderInfo(), 0, MemberSupport.NONE);
+      var message = new HeartbeatMessage(probe, HEARTBEAT.leaderInfo(), 0);
       assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
     }
   }
@@ -132,40 +126,8 @@ public class ReplicationFormatTest {
             QuorumMarks.NONE);
     LeaderInfo leaderInfo =
         new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
-    HeartbeatMessage message =
-        new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L, MemberSupport.GRACE);
+    HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
-  }
-
-  @Test
-  void snapshotHasClientSlotsUnlessAnEarlierReleaseSentIt() {
-    var receipt = new Receipt(Sequence.HORIZON, new Receipt.Fingerprint(0, 0), 0, 77);
-    var slot =
-        new Mutation(Key.of("k"), null, 3, 40, new Attributes(0, 0, false, 0, receipt, true));
-    var chunk =
-        new SnapshotChunk(HEAD, PROCESS, 0, true, List.of(slot, MUTATIONS.get(4).toReceiptOnly()));
-    int earlier = Formats.FIRST_WITH_SEQUENCES - 1;
-    ByteBuf body = Unpooled.buffer();
-    ReplicationFormat.writeSnapshot(body, earlier, chunk);
-    assertThat(ReplicationFormat.readSnapshot(body.duplicate()).mutations()).hasSize(2);
-    assertThat(ReplicationFormat.readSnapshot(body.setByte(0, earlier)).mutations())
-        .extracting(Mutation::key)
-        .containsExactly(Key.of("marked"));
-  }
-
-  @Test
-  void snapshotWithAGracePeriodIsNeverInAnEarlierFormat() {
-    Attributes attributes = Attributes.expiring(1, 7, 10_000);
-    var value = new Mutation(Key.of("k"), new byte[1], 3, 40, attributes);
-    ByteBuf body = Unpooled.buffer();
-    ReplicationFormat.writeSnapshot(
-        body,
-        Formats.FIRST_WITH_GRACE - 1,
-        new SnapshotChunk(HEAD, PROCESS, 0, true, List.of(value)));
-    assertThat(body.getUnsignedByte(0)).isEqualTo((short) Formats.FIRST_WITH_GRACE);
-    assertThat(ReplicationFormat.readSnapshot(body).mutations())
-        .extracting(Mutation::attributes)
-        .containsExactly(attributes);
   }
 
   @Test
@@ -186,15 +148,14 @@ public class ReplicationFormatTest {
             new HeartbeatMessage(
                 HEARTBEAT.heartbeat(),
                 new LeaderInfo("l", "http://l", beyond, false, 0, false),
-                0,
-                MemberSupport.NONE));
+                0));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
 
   private static HeartbeatMessage heartbeatTo(Membership members) {
     LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", members, true, 0, true);
-    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7, MemberSupport.SEQUENCES);
+    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7);
   }
 
   @Test
@@ -216,9 +177,6 @@ public class ReplicationFormatTest {
     HeartbeatMessage changed = heartbeatTo(HEARTBEAT.leaderInfo().members().atEpoch(9));
     assertThat(heartbeat(changed).readableBytes() - heartbeat(first).readableBytes())
         .isEqualTo(3 + 26);
-    ByteBuf earlier = written(out -> ReplicationFormat.writeHeartbeat(out, 6, changed));
-    assertThat(ReplicationFormat.readHeartbeat(earlier).leaderInfo().members())
-        .isEqualTo(HEARTBEAT.leaderInfo().members());
   }
 
   @Test
@@ -244,8 +202,7 @@ public class ReplicationFormatTest {
   void appendThatSplitsABatchIsRefused() {
     for (List<Mutation> split : List.of(MUTATIONS.subList(0, 4), List.of(MUTATIONS.get(3)))) {
       ByteBuf body = Unpooled.buffer();
-      ReplicationFormat.writeAppendHead(
-          body, FORMAT, new Append(LEADERSHIP, PROCESS, 40, 12, split));
+      ReplicationFormat.writeAppendHead(body, new Append(LEADERSHIP, PROCESS, 40, 12, split));
       Bytes.writeMutations(body, split);
       assertThatThrownBy(() -> ReplicationFormat.readAppend(body))
           .isInstanceOf(CorruptedFrameException.class);
@@ -255,8 +212,7 @@ public class ReplicationFormatTest {
   @Test
   void headOfAnAppendHasItsStatedLength() {
     ByteBuf out = Unpooled.buffer();
-    ReplicationFormat.writeAppendHead(
-        out, FORMAT, new Append(LEADERSHIP, PROCESS, 40, 12, List.of()));
+    ReplicationFormat.writeAppendHead(out, new Append(LEADERSHIP, PROCESS, 40, 12, List.of()));
     assertThat(out.readableBytes()).isEqualTo(ReplicationFormat.APPEND_HEAD_BYTES);
   }
 
@@ -295,21 +251,9 @@ public class ReplicationFormatTest {
     assertThat(ReplicationFormat.readVoteRequest(voteRequest())).isEqualTo(VOTE_REQUEST);
   }
 
-  @ParameterizedTest
-  @CsvSource({"6, 0", "7, 0", "8, 77"})
-  void voteRequestIncludesTheMembershipEpochSinceFormat8(int format, long membersEpoch) {
-    VoteRequest request = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 77);
-    assertThat(
-            ReplicationFormat.readVoteRequest(
-                written(out -> ReplicationFormat.writeVoteRequest(out, format, request))))
-        .isEqualTo(new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, membersEpoch));
-  }
-
   @Test
   void pullIsReadAsItWasWritten() {
     assertThat(ReplicationFormat.readPull(pull())).isEqualTo(PULL);
-    ByteBuf ofRelease11 = written(out -> ReplicationFormat.writePull(out, 10, PULL));
-    assertThat(ReplicationFormat.readPull(ofRelease11).takesWrites()).isFalse();
   }
 
   @Test
@@ -320,9 +264,9 @@ public class ReplicationFormatTest {
   @Test
   void bodyOfAnotherFormatIsRefused() {
     for (Map.Entry<ByteBuf, Function<ByteBuf, Object>> body : readers().entrySet()) {
-      ByteBuf other = body.getKey().copy().setByte(0, Formats.SUPPORTED.oldest() - 1);
+      ByteBuf other = body.getKey().copy().setByte(0, Formats.CURRENT + 1);
       assertThatThrownBy(() -> body.getValue().apply(other))
-          .hasMessageContaining("format is " + (Formats.SUPPORTED.oldest() - 1));
+          .hasMessageContaining("format is " + (Formats.CURRENT + 1));
     }
   }
 
@@ -353,32 +297,31 @@ public class ReplicationFormatTest {
   }
 
   private static ByteBuf heartbeat(HeartbeatMessage message) {
-    return written(out -> ReplicationFormat.writeHeartbeat(out, FORMAT, message));
+    return written(out -> ReplicationFormat.writeHeartbeat(out, message));
   }
 
   private static ByteBuf append() {
     ByteBuf out = Unpooled.buffer();
-    ReplicationFormat.writeAppendHead(
-        out, FORMAT, new Append(LEADERSHIP, PROCESS, 40, 12, MUTATIONS));
+    ReplicationFormat.writeAppendHead(out, new Append(LEADERSHIP, PROCESS, 40, 12, MUTATIONS));
     Bytes.writeMutations(out, MUTATIONS);
     return out;
   }
 
   private static ByteBuf snapshot(SnapshotHead head) {
     SnapshotChunk chunk = new SnapshotChunk(head, PROCESS, 6, true, MUTATIONS);
-    return written(out -> ReplicationFormat.writeSnapshot(out, FORMAT, chunk));
+    return written(out -> ReplicationFormat.writeSnapshot(out, chunk));
   }
 
   private static ByteBuf voteRequest() {
-    return written(out -> ReplicationFormat.writeVoteRequest(out, FORMAT, VOTE_REQUEST));
+    return written(out -> ReplicationFormat.writeVoteRequest(out, VOTE_REQUEST));
   }
 
   private static ByteBuf pull() {
-    return written(out -> ReplicationFormat.writePull(out, FORMAT, PULL));
+    return written(out -> ReplicationFormat.writePull(out, PULL));
   }
 
   private static ByteBuf invite() {
-    return written(out -> ReplicationFormat.writeInvite(out, FORMAT, LEADERSHIP));
+    return written(out -> ReplicationFormat.writeInvite(out, LEADERSHIP));
   }
 
   private static void assertSame(List<Mutation> read) {

@@ -31,7 +31,6 @@ import io.quorate.replication.AlteredBodies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class ReplyFormatTest {
@@ -62,12 +61,8 @@ final class ReplyFormatTest {
   }
 
   private static ByteBuf written(SentReply<?> reply) {
-    return written(reply, Formats.SUPPORTED.newest());
-  }
-
-  private static ByteBuf written(SentReply<?> reply, int format) {
     ByteBuf out = Unpooled.buffer();
-    ReplyFormat.write(out, format, reply);
+    ReplyFormat.write(out, reply);
     return out;
   }
 
@@ -168,16 +163,7 @@ final class ReplyFormatTest {
     for (Membership newer : List.of(members, members.seenBy(JointConfig.NO_NODE))) {
       HeartbeatReply reply = heartbeatReply().with(new News.ForProber(false, newer));
       assertRoundTrip(reply, Kind.HEARTBEAT);
-      assertThat(written(sent(reply), 6)).isEqualTo(written(sent(heartbeatReply()), 6));
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, STALE_MEMBERSHIP"})
-  void earlierFormatGetsAVerdictThatItSupports(int format, Reply.Verdict understood) {
-    var refusal =
-        new VoteReply(Reply.Verdict.STALE_MEMBERSHIP, Reply.Role.FOLLOWER, responder(true));
-    assertThat(read(written(sent(refusal), format)).reply().verdict()).isEqualTo(understood);
   }
 
   @Test
@@ -199,9 +185,8 @@ final class ReplyFormatTest {
   @Test
   void bodyOfAnotherFormatIsRefused() {
     ByteBuf body = written(acknowledgement(ACKNOWLEDGED));
-    body.setByte(0, Formats.SUPPORTED.newest() + 1);
-    assertThatThrownBy(() -> read(body))
-        .hasMessageContaining("format is " + (Formats.SUPPORTED.newest() + 1));
+    body.setByte(0, Formats.CURRENT + 1);
+    assertThatThrownBy(() -> read(body)).hasMessageContaining("format is " + (Formats.CURRENT + 1));
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.TestLimits;
-import io.quorate.peer.format.Formats;
 import io.quorate.peer.format.ReplicationFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,6 @@ final class BatchLaneTest {
           new BatchEncoder(() -> leader, channel.eventLoop()),
           delay,
           new SendWindow(network, delay, 1),
-          Formats.SUPPORTED::newest,
           this::recordBatch,
           failures::add,
           priority);

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 /**
  * The file {@code cluster} of a data directory: one ASCII line with the identity as {@link
  * ClusterHeader} writes it, a space, and the CRC32C of that text in eight hexadecimal digits.
- * Releases 0.1 and 0.2 ignore the file.
  */
 public final class ClusterFile {
 

@@ -1,10 +1,8 @@
 package io.quorate.log.directory;
 
-import io.quorate.core.data.Membership;
-import io.quorate.core.data.Mutation;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.log.legacy.LocalizedNames;
-import io.quorate.log.legacy.LogMerger;
+import io.quorate.log.migration.LocalizedNames;
+import io.quorate.log.migration.LogMerger;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.CorruptionException;
@@ -31,20 +29,16 @@ import org.jspecify.annotations.Nullable;
  * and the {@link ClusterFile} it has the file {@code identity}, big-endian:
  *
  * <pre>
- *  0            8            12              20           24           32           36
- *  +------------+------------+---------------+------------+------------+------------+
- *  | "QUORDATA" | format i32 | incarnation   | floor i32  | read lease | CRC32C of  |
- *  |            |            | i64           |            | ns i64     | the rest   |
- *  +------------+------------+---------------+------------+------------+------------+
+ *  0            8            12            20          24           32           40         44
+ *  +------------+------------+-------------+-----------+------------+------------+----------+
+ *  | "QUORDATA" | format i32 | incarnation | floor i32 | read lease | clock      | CRC32C   |
+ *  |            |            | i64         |           | ns i64     | offset i64 | of these |
+ *  +------------+------------+-------------+-----------+------------+------------+----------+
  * </pre>
  *
- * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the
- * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
- * fields and is used after the first membership change, when the log defines the voters. Releases
- * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
- * policy, and format 7 once it has a sequenced write, a leased value, a receipt with sums or a
- * default of several zones. Format 8 has had a grace period or a list of writes, and format 9 a
- * receipt with a digest of each item of a list.
+ * The clock offset, in ms, is how far the cluster time is ahead of the machine's wall clock. Format
+ * 3 lacks that field. Otherwise, formats 3 to 8 only have fewer kinds of records than {@value
+ * #FORMAT}, to which {@code Log.migrate} raises them.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -61,18 +55,12 @@ public final class DataDirectory implements AutoCloseable {
       Pattern.compile("rollback-[0-9.]+-[0-9.]+(-partial)?\\.jsonl");
 
   private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
-  private static final int FORMAT = 3;
-  private static final int FORMAT_WITH_TIME = 4;
-  private static final int FORMAT_WITH_MEMBERSHIP = 5;
-  private static final int FORMAT_WITH_POLICY = 6;
-  private static final int FORMAT_WITH_SEQUENCES = 7;
-  private static final int FORMAT_WITH_ZONES = 7;
-  private static final int FORMAT_WITH_LEASES = 7;
-  private static final int FORMAT_WITH_SUMS = 7;
-  private static final int FORMAT_WITH_GRACE = 8;
-  private static final int FORMAT_WITH_LISTS = 8;
-  private static final int FORMAT_WITH_ITEM_DIGESTS = 9;
-  private static final int NEWEST_FORMAT = FORMAT_WITH_ITEM_DIGESTS;
+
+  /** The format that this release writes. */
+  public static final int FORMAT = 9;
+
+  private static final int OLDEST_FORMAT = 3;
+  private static final int FIRST_FORMAT_WITH_CLOCK_OFFSET = 4;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -113,7 +101,9 @@ public final class DataDirectory implements AutoCloseable {
       Quarantine.complete(storage);
       DirectoryIdentity found = identity(storage);
       DirectoryIdentity identity =
-          found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum, 0, 0, 0) : found;
+          found == null
+              ? new DirectoryIdentity(newIncarnation, minWriteQuorum, 0, 0, FORMAT)
+              : found;
       if (found == null) {
         writeIdentity(storage, identity);
       } else if (found.minWriteQuorum() != minWriteQuorum) {
@@ -166,65 +156,24 @@ public final class DataDirectory implements AutoCloseable {
     updateIdentity(readLeaseNanos, identity.clockOffsetMillis());
   }
 
-  /** Whether the format allows sequenced writes. */
-  public boolean hasSequences() {
-    return identity.logFormat() >= FORMAT_WITH_SEQUENCES;
-  }
-
-  /** The oldest format that can hold this mutation; 0 if every format can. */
-  public static int formatFor(Mutation mutation) {
-    if (mutation.attributes().hasItemDigests()) {
-      return FORMAT_WITH_ITEM_DIGESTS;
-    }
-    if (mutation.attributes().graceMillis() != 0) {
-      return FORMAT_WITH_GRACE;
-    }
-    if (mutation.attributes().listed()) {
-      return FORMAT_WITH_LISTS;
-    }
-    if (mutation.attributes().lease() != null) {
-      return FORMAT_WITH_LEASES;
-    }
-    if (mutation.attributes().hasResults()) {
-      return FORMAT_WITH_SUMS;
-    }
-    return mutation.attributes().sequence() == null ? 0 : FORMAT_WITH_SEQUENCES;
-  }
-
-  /** The oldest format that can hold this membership; 0 if every format can. */
-  public static int formatFor(Membership membership) {
-    if (membership.zoning().settings().writeZones() > 1) {
-      return FORMAT_WITH_ZONES;
-    }
-    if (membership.policy().isSet()) {
-      return FORMAT_WITH_POLICY;
-    }
-    return membership.config().epoch() > 0 ? FORMAT_WITH_MEMBERSHIP : 0;
+  public int format() {
+    return identity.format();
   }
 
   /**
-   * Raises the format to at least this one, so that releases that would misread the log refuse the
-   * directory. Needs no free space, unless the file system copies on write. Has no effect after
-   * {@link #close}. Any thread.
+   * Raises the format to {@link #FORMAT}, so that releases that would misread the log refuse the
+   * directory. Needs no free space, unless the file system copies on write.
    */
-  public void requireFormat(int format) throws IOException {
-    if (format > identity.logFormat()) {
-      raiseFormat(format);
+  public synchronized void raiseFormat() throws IOException {
+    if (identity.format() < FORMAT) {
+      storeIdentity(
+          new DirectoryIdentity(
+              identity.incarnation(),
+              identity.minWriteQuorum(),
+              identity.readLeaseNanos(),
+              identity.clockOffsetMillis(),
+              FORMAT));
     }
-  }
-
-  private synchronized void raiseFormat(int format) throws IOException {
-    if (closed || format <= identity.logFormat()) {
-      return;
-    }
-    var raised =
-        new DirectoryIdentity(
-            identity.incarnation(),
-            identity.minWriteQuorum(),
-            identity.readLeaseNanos(),
-            identity.clockOffsetMillis(),
-            format);
-    storeIdentity(raised);
   }
 
   /** Needs no free space, unless the file system copies on write. */
@@ -232,7 +181,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       writeIdentity(storage, next);
     } catch (NoSpaceException full) {
-      IdentityJournal.overwrite(storage, encode(next, /* hasClockOffset= */ true));
+      IdentityJournal.overwrite(storage, encode(next));
     }
     identity = next;
   }
@@ -244,7 +193,7 @@ public final class DataDirectory implements AutoCloseable {
             identity.minWriteQuorum(),
             readLeaseNanos,
             clockOffsetMillis,
-            identity.logFormat());
+            identity.format());
     if (!closed && !updated.equals(identity)) {
       storeIdentity(updated);
     }
@@ -376,29 +325,25 @@ public final class DataDirectory implements AutoCloseable {
       bytes = Objects.requireNonNullElse(IdentityJournal.pending(storage), bytes);
     }
     int format = hasMagic(bytes) ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
-    if ((format < FORMAT || format > NEWEST_FORMAT) && !isOfKnownFormat(bytes)) {
+    if ((format < OLDEST_FORMAT || format > FORMAT) && !isOfKnownFormat(bytes)) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
               "%s has format %d, and this program reads %d to %d%s",
               storage.name(),
               format,
+              OLDEST_FORMAT,
               FORMAT,
-              NEWEST_FORMAT,
-              format > NEWEST_FORMAT
+              format > FORMAT
                   ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
     if (!isIntactIdentity(bytes)) {
       throw new CorruptionException(IDENTITY, 0, "the file is damaged");
     }
-    long clockOffsetMillis = format == FORMAT ? 0 : bytes.getLong(CLOCK_AHEAD_OFFSET);
+    long clockOffsetMillis = format == OLDEST_FORMAT ? 0 : bytes.getLong(CLOCK_AHEAD_OFFSET);
     return new DirectoryIdentity(
-        bytes.getLong(12),
-        bytes.getInt(20),
-        bytes.getLong(24),
-        clockOffsetMillis,
-        format >= FORMAT_WITH_MEMBERSHIP ? format : 0);
+        bytes.getLong(12), bytes.getInt(20), bytes.getLong(24), clockOffsetMillis, format);
   }
 
   private static boolean hasMagic(ByteBuffer bytes) {
@@ -411,7 +356,7 @@ public final class DataDirectory implements AutoCloseable {
       return false;
     }
     int crcOffset =
-        bytes.getInt(FORMAT_OFFSET) == FORMAT
+        bytes.getInt(FORMAT_OFFSET) == OLDEST_FORMAT
             ? CLOCK_AHEAD_OFFSET
             : CLOCK_AHEAD_OFFSET + Long.BYTES;
     return bytes.remaining() == crcOffset + Integer.BYTES
@@ -422,7 +367,7 @@ public final class DataDirectory implements AutoCloseable {
   private static boolean isOfKnownFormat(ByteBuffer identity) {
     ByteBuffer copy = ByteBuffer.allocate(identity.limit()).put(0, identity, 0, identity.limit());
     int crcOffset = identity.limit() - Integer.BYTES;
-    for (int format = FORMAT; format <= NEWEST_FORMAT; format++) {
+    for (int format = OLDEST_FORMAT; format <= FORMAT; format++) {
       if (identity.getInt(crcOffset)
           == Checksum.of(copy.putInt(FORMAT_OFFSET, format), 0, crcOffset)) {
         return true;
@@ -433,22 +378,18 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Writes the identity file, which makes the directory a data directory. */
   public static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
-    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
-    replace(storage, IDENTITY, encode(identity, hasClockOffset));
+    replace(storage, IDENTITY, encode(identity));
   }
 
-  private static ByteBuffer encode(DirectoryIdentity identity, boolean hasClockOffset) {
+  private static ByteBuffer encode(DirectoryIdentity identity) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
         .putLong(MAGIC)
-        .putInt(Math.max(identity.logFormat(), hasClockOffset ? FORMAT_WITH_TIME : FORMAT));
-    bytes
+        .putInt(Math.max(identity.format(), FIRST_FORMAT_WITH_CLOCK_OFFSET))
         .putLong(identity.incarnation())
         .putInt(identity.minWriteQuorum())
-        .putLong(identity.readLeaseNanos());
-    if (hasClockOffset) {
-      bytes.putLong(identity.clockOffsetMillis());
-    }
+        .putLong(identity.readLeaseNanos())
+        .putLong(identity.clockOffsetMillis());
     return bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
   }
 

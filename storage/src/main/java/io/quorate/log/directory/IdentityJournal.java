@@ -9,10 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overwrites the file {@code identity} in place, because a full disk has no space for a new one.
- * The log still has preallocated space then, and may accept a record that needs a newer format. If
- * the format could not be raised, that record would block all later ones, and with them elections
- * and confirmed reads.
+ * Overwrites the file {@code identity} in place, because a full disk has no space for a new one. A
+ * node must start on such a disk, too, and its start may raise the format or the read lease.
  *
  * <p>A crash can tear an overwrite. So the new content is first fsynced as a copy, which stands in
  * for a damaged {@code identity}, and is zeroed afterwards. The copy is in the unused rest of the

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Overwrites the file {@code identity} in place when the {@link IdentityJournal} has no seal to
  * hold its copy. The copy then goes into the second sector of the file's own block, and is cut off
- * afterwards. This is only the second choice, because releases before 1.4 take a file with that
- * tail for damaged.
+ * afterwards.
  */
 final class IdentityTail {
 

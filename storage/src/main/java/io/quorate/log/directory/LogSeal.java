@@ -1,6 +1,6 @@
 package io.quorate.log.directory;
 
-import io.quorate.log.legacy.LocalizedNames;
+import io.quorate.log.migration.LocalizedNames;
 import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.Storage;

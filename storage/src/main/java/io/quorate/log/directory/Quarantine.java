@@ -25,7 +25,7 @@ public final class Quarantine {
   private static final Pattern COMPLETE = Pattern.compile(PREFIX + "[0-9]+");
   private static final Pattern INCOMPLETE = Pattern.compile(COMPLETE + Pattern.quote(MOVING));
 
-  /** Includes the localized names and the merged log of {@code io.quorate.log.legacy}. */
+  /** Includes the localized names and the merged log of {@code io.quorate.log.migration}. */
   private static final Pattern DATA_FILE = Pattern.compile("(segment|snapshot)-\\p{Nd}+|joined");
 
   private static final Set<String> SMALL_FILES =
@@ -34,7 +34,7 @@ public final class Quarantine {
           LogSeal.FILE,
           ClusterFile.FILE,
           FailoverFile.FILE,
-          ReleasesFile.FILE,
+          "releases", // only release 1.6 and earlier write it
           CommitPointFile.FILE,
           ClockRecord.FILE);
 

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The file {@code variables} of a data directory: the configured settings that this node last gave
  * its cluster, as lines of ASCII text. The last ends in the checksum of all, as in {@link
- * ClusterFile}. Earlier releases ignore it.
+ * ClusterFile}.
  */
 public final class VariablesFile {
   private static final String FILE = "variables";

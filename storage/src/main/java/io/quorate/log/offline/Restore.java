@@ -71,8 +71,8 @@ public final class Restore {
       String name, ReadableByteChannel snapshot, RestoreTarget target, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
     Storage storage = target.clear();
-    Written written = writeSnapshot(storage, name, snapshot, newIncarnation);
-    SnapshotFile.Head head = written.summary().head();
+    SnapshotFile.Summary summary = writeSnapshot(storage, name, snapshot, newIncarnation);
+    SnapshotFile.Head head = summary.head();
     writeLog(storage, newIncarnation);
     FailoverFile.write(storage, true); // the default for new clusters
     if (head.unsecuredStart() != UnsecuredStart.ALLOW) {
@@ -80,9 +80,9 @@ public final class Restore {
     }
     DataDirectory.writeIdentity(
         storage,
-        new DirectoryIdentity(newIncarnation, head.minWriteQuorum(), 0, 0, written.format()));
+        new DirectoryIdentity(newIncarnation, head.minWriteQuorum(), 0, 0, DataDirectory.FORMAT));
     storage.delete(DataDirectory.UNFINISHED_RESTORE);
-    return written.summary();
+    return summary;
   }
 
   /** The members in the backup that a directory was restored from; empty if they are unknown. */
@@ -124,29 +124,25 @@ public final class Restore {
     }
   }
 
-  /** A snapshot, and the directory format that its entries need. */
-  private record Written(SnapshotFile.Summary summary, int format) {}
-
-  private static Written writeSnapshot(
+  private static SnapshotFile.Summary writeSnapshot(
       Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
     String file = Snapshots.name(POSITION);
     String unfinished = file + Storage.UNFINISHED;
-    Written written;
+    SnapshotFile.Summary summary;
     try (StorageFile out = storage.create(unfinished)) {
       Copy copy = new Copy(incarnation, out);
-      SnapshotFile.Summary summary = SnapshotFile.read(name, snapshot, copy);
+      summary = SnapshotFile.read(name, snapshot, copy);
       checkStandalone(name, summary);
       copy.end();
       out.fsync();
-      written = new Written(summary, copy.format);
     } catch (RefusedException | CorruptionException unusable) {
       storage.delete(unfinished);
       throw unusable;
     }
     Snapshots.read(storage, unfinished, incarnation, Snapshots.VERIFY_ONLY);
     storage.rename(unfinished, file);
-    return written;
+    return summary;
   }
 
   /** Writes the entries it receives to a new snapshot, which begins a log. */
@@ -156,7 +152,6 @@ public final class Restore {
     private final StorageFile out;
     private SnapshotFile.@Nullable Writer writer;
     private long offset;
-    private int format;
 
     /** The first write that failed; none is tried after it, and {@link #end} throws it. */
     private @Nullable IOException failure;
@@ -177,7 +172,6 @@ public final class Restore {
 
     @Override
     public void entry(Mutation mutation) {
-      format = Math.max(format, DataDirectory.formatFor(mutation));
       SnapshotFile.Writer started = requireWriter();
       if (started.add(mutation)) {
         append(started.bytes());

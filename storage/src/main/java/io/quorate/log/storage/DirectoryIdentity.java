@@ -8,12 +8,11 @@ package io.quorate.log.storage;
  * @param readLeaseNanos how long a leader may rely on a response from the node's latest process; 0
  *     before the first
  * @param clockOffsetMillis how far the cluster time is ahead of the machine's wall clock
- * @param logFormat the oldest directory format that has everything in the log; 0 if every format
- *     does
+ * @param format the format of the directory
  */
 public record DirectoryIdentity(
     long incarnation,
     int minWriteQuorum,
     long readLeaseNanos,
     long clockOffsetMillis,
-    int logFormat) {}
+    int format) {}

@@ -268,7 +268,6 @@ public final class IdempotencyCheck {
           NO_SUCH_LEASE,
           LEASE_CONFLICT,
           TOO_MANY_LEASED_KEYS,
-          UNSUPPORTED,
           OTHER_PAYLOAD,
           SEQUENCE_SUPERSEDED,
           SEQUENCE_EXPIRED,

@@ -381,7 +381,7 @@ public final class Oracle {
           case SEQUENCE_AHEAD -> SimEvent.SEQUENCE_AHEAD;
           case NOT_A_NUMBER -> SimEvent.REFUSED_NOT_A_NUMBER;
           case OVERFLOW -> SimEvent.REFUSED_OVERFLOW;
-          case RESULTS_TOO_LARGE, UNSUPPORTED ->
+          case RESULTS_TOO_LARGE ->
               throw new InvariantViolation(Invariant.RESPONSES, request + ": " + refusal);
           case SEQUENCE_UNSUPPORTED ->
               throw new InvariantViolation(Invariant.SEQUENCES, request + ": " + refusal);

@@ -6,7 +6,6 @@ import io.quorate.core.data.Sequence;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.sim.world.Plan;
 import io.quorate.core.sim.world.SimWorld;
-import io.quorate.core.state.MemberSupport;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.ClientSlots;
 import java.util.IdentityHashMap;
@@ -40,7 +39,6 @@ public final class SequenceClients {
   public NodeState configure(NodeState state) {
     limits.put(state, minLimit * random.nextInt(1, 5));
     state.store().clientSlots().setLimit(limitOf(state));
-    state.setMemberSupport(MemberSupport.ITEM_DIGESTS);
     return state;
   }
 

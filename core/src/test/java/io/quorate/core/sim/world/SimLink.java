@@ -307,10 +307,8 @@ public final class SimLink {
         reply -> owner.node().peers().onTimeoutNowReply(reply, owner.nowNanos()));
   }
 
-  private @Nullable ClusterHeader requestHeader() {
-    return world.clusterHeaders
-        ? owner.node().guard().requestHeader(SimNode.url(target.index), owner.nowNanos())
-        : null;
+  private ClusterHeader requestHeader() {
+    return owner.node().guard().requestHeader(SimNode.url(target.index), owner.nowNanos());
   }
 
   private Request newControlRequest(long number) {
@@ -517,8 +515,7 @@ public final class SimLink {
           NodeMonitor from = target.monitor();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
           long timedNanos = world.timeline.nowNanos();
-          ClusterHeader responder =
-              world.clusterHeaders ? target.node().guard().responseHeader() : null;
+          ClusterHeader responder = target.node().guard().responseHeader();
           Runnable arrives =
               () -> {
                 if (isControlRequest

@@ -42,9 +42,6 @@ public final class SimWorld {
   private final boolean traced;
   private long requests;
 
-  /** Whether nodes send the cluster header. Older releases do not, and must be safe without it. */
-  final boolean clusterHeaders;
-
   /** Whether nodes run their timers only when they need to, as the server does. */
   final boolean skipsIdleTicks;
 
@@ -71,7 +68,6 @@ public final class SimWorld {
     }
     this.events = tally;
     this.traced = traced;
-    this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.skipsIdleTicks = hasFeature(randomFor("idle ticks"), 6);
     this.network = new SimNetwork(timeline, randomFor(seed, "network"), plan, tally);
     this.sequenceClients = new SequenceClients(this);

@@ -1,5 +1,6 @@
 package io.quorate.it.support.cluster;
 
+import io.quorate.client.http.Request;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.ClientCredentials;
 import io.quorate.it.support.client.NodeClient;
@@ -21,17 +22,17 @@ import org.jspecify.annotations.Nullable;
  * of the wire format.
  *
  * <pre>
- *  hello    u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 base | u8 flags | i64 last | i64 confirmed
+ *  hello    u8 12 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 base | u8 flags | i64 last | i64 confirmed
  *           | i64 tombstone floor | i64 receipt floor | i32 min quorum | i64 read lease ns | text id | text url
  *           | i32 write quorum | i64 min delay ns | i64 max delay ns | u16 node index
  *           | u16 count | text node url ...
- *  append   u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 confirmed
+ *  append   u8 12 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 confirmed
  *           | i64 tombstone floor | i32 count | mutation ...
  *  mutation i64 epoch | i64 version | u16 key length | i32 value length, -1: delete | key | value
- *  reply    u8 6 | u8 verdict | i64 incarnation | i64 boot | i64 epoch | i64 leadership id
+ *  reply    u8 12 | u8 verdict | i64 incarnation | i64 boot | i64 epoch | i64 leadership id
  *           | i64 voted epoch | i64 voted leadership id | i64 applied | i64 last | u8 flags
  *           | i64 read lease left ns | i64 attempt | i32 next chunk | i32 count
- *           | range acknowledged ... | text id
+ *           | range acknowledged ... | text id | optional fields
  *  range    i64 first version | i64 last version
  *  text     u16 length | UTF-8
  * </pre>
@@ -45,7 +46,7 @@ public final class FakeLeader {
   /** The cluster token with which the fake leader authenticates to followers. */
   public static final String TOKEN = "hand-written-link";
 
-  private static final int FORMAT = 6;
+  private static final int FORMAT = 12;
 
   /** A put, or a delete where the value is null. */
   public record Mutation(long epoch, long version, String key, @Nullable String value) {}
@@ -152,7 +153,11 @@ public final class FakeLeader {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(FORMAT);
       body.write(out);
-      Response response = follower.post("/v1/replication/" + request, bytes.toByteArray());
+      Response response =
+          follower.send(
+              Request.of("POST", "/v1/replication/" + request)
+                  .withHeader("Quorate-Cluster", "0")
+                  .withBody(bytes.toByteArray()));
       if (response.status() != 200 && response.status() != 409) {
         throw new AssertionError(request + " got the unexpected response " + response);
       }
@@ -182,8 +187,9 @@ public final class FakeLeader {
       LongStream.rangeClosed(first, in.readLong()).forEach(acknowledged::add);
     }
     in.readUTF();
-    if (in.available() != 0) {
-      throw new AssertionError(in.available() + " bytes after the end of a reply");
+    while (in.available() > 0) {
+      in.readUnsignedByte(); // the tag of an optional field
+      in.skipNBytes(in.readUnsignedShort());
     }
     return new Reply(
         verdict, incarnation, boot, epoch, leadershipId, appliedVersion, lastVersion, acknowledged);

@@ -32,7 +32,7 @@ public final class RoundTripTracker {
     }
   }
 
-  /** Whether every link has been measured, which older leaders never do. */
+  /** Whether every link has been measured. */
   boolean isComplete() {
     return shortestUs.keySet().containsAll(followers);
   }

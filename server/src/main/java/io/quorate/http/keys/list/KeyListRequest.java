@@ -1,5 +1,6 @@
 package io.quorate.http.keys.list;
 
+import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.KeyRange;
@@ -27,12 +28,6 @@ public record KeyListRequest(
 
   static final int MAX_LIMIT = 1000;
   private static final int DEFAULT_LIMIT = 100;
-
-  /**
-   * May precede the value of {@code limit}, so that a release that would ignore {@code end}, {@code
-   * reverse}, {@code delimiter}, {@code count} or {@code min_version} refuses the listing.
-   */
-  private static final String RANGED = "ranged:";
 
   static KeyListRequest of(Query query, Consistency defaultConsistency, ValidationErrors errors) {
     var range =
@@ -77,7 +72,7 @@ public record KeyListRequest(
 
   private static int limit(Query query, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.LIMIT, errors);
-    String digits = text.startsWith(RANGED) ? text.substring(RANGED.length()) : text;
+    String digits = LastRelease.Prefix.RANGED.removeFrom(text);
     long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(digits);
     return number >= 1 && number <= MAX_LIMIT
         ? (int) number

@@ -1,6 +1,7 @@
 package io.quorate.http.keys.write;
 
 import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
@@ -28,13 +29,10 @@ public final class LeaseParameter {
     return lease;
   }
 
-  /**
-   * The query's {@code ttl}. With a lease, {@code ttl=lease} is the same as none. It makes an
-   * earlier release refuse the write, instead of ignoring the lease.
-   */
+  /** The query's {@code ttl}. */
   static long ttlMillis(Query query, @Nullable Key lease, ValidationErrors errors) {
     return lease != null
-            && query.parameter(QueryParameter.TTL, errors).equals(QueryParameter.LEASE.text())
+            && query.parameter(QueryParameter.TTL, errors).equals(LastRelease.TTL_WITH_LEASE)
         ? 0
         : Parameters.ttlMillis(query, errors);
   }

@@ -95,7 +95,6 @@ public final class WriteResponses {
       case NOT_A_NUMBER -> problem.text("counter", "not_a_number");
       case OVERFLOW -> problem.text("counter", "overflow");
       case NO_SUCH_LEASE -> problem.flag("no_such_lease");
-      case UNSUPPORTED -> problem.flag("unsupported");
       case TOO_MANY_RECEIPTS -> problem.flag("too_many_idempotency_keys");
       case SEQUENCE_SUPERSEDED -> problem.text("sequence", "superseded");
       case SEQUENCE_UNSUPPORTED -> problem.text("sequence", "unsupported");
@@ -137,7 +136,6 @@ public final class WriteResponses {
       case NO_SUCH_LEASE -> ErrorCode.NO_SUCH_LEASE;
       case LEASE_CONFLICT -> ErrorCode.LEASE_CONFLICT;
       case TOO_MANY_LEASED_KEYS -> ErrorCode.TOO_MANY_LEASED_KEYS;
-      case UNSUPPORTED -> ErrorCode.FEATURE_UNAVAILABLE;
       case OTHER_PAYLOAD -> ErrorCode.IDEMPOTENCY_KEY_REUSED;
       case TOO_MANY_RECEIPTS -> ErrorCode.TOO_MANY_IDEMPOTENCY_KEYS;
       case SEQUENCE_SUPERSEDED -> ErrorCode.SEQUENCE_SUPERSEDED;

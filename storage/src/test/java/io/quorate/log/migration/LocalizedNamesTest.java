@@ -1,4 +1,4 @@
-package io.quorate.log.legacy;
+package io.quorate.log.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.quorate.log.legacy;
+package io.quorate.log.migration;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
@@ -10,7 +10,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Entry;
-import io.quorate.log.legacy.LocalizedNames.LogView;
+import io.quorate.log.migration.LocalizedNames.LogView;
 import io.quorate.log.recovery.Recovery;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.snapshot.SnapshotFile;

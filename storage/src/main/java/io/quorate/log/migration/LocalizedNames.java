@@ -1,4 +1,4 @@
-package io.quorate.log.legacy;
+package io.quorate.log.migration;
 
 import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;

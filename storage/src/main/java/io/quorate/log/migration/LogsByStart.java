@@ -1,6 +1,6 @@
-package io.quorate.log.legacy;
+package io.quorate.log.migration;
 
-import io.quorate.log.legacy.LocalizedNames.LogView;
+import io.quorate.log.migration.LocalizedNames.LogView;
 import io.quorate.log.recovery.LatestRevisionFinder;
 import io.quorate.log.segment.GroupFormat;
 import io.quorate.log.segment.SegmentFormat;

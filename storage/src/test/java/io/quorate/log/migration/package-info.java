@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.log.legacy;
+package io.quorate.log.migration;
 
 import org.jspecify.annotations.NullMarked;
