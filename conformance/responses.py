@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from http import HTTPStatus
 
 from .messages import Response, encode_json
@@ -19,11 +18,6 @@ def _problem(status: int, detail: str, headers: dict[str, str] | None = None, **
 def not_applied(refusal: Response) -> Response:
     """The form that a refusal has for a write."""
     return refusal.with_fields(outcome="not_applied")
-
-
-def without_code(refusal: Response) -> Response:
-    """The form that a refusal has before release 1.6."""
-    return replace(refusal, body=encode_json({name: value for name, value in refusal.json().items() if name != "code"}))
 
 
 def redirect(location: str) -> Response:
@@ -77,7 +71,6 @@ HISTORY_GONE = _problem(
     oldest="1.1",
     code="gone",
 )
-OLD_LISTING = _problem(400, "limit=ranged:1000: limit takes a number of keys, 1 to 1000")  # of release 1.1
 
 
 def proxy_page(status: int) -> Response:

@@ -15,7 +15,7 @@ from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .reads import is_later_page, one_key_per_page
 from .watches import break_once, miss_writes
 
-HELD_BACK = "held back by 1.2, 0 of 1 follower"
+HELD_BACK = ": held back by 1.2, 0 of 1 follower\ncode: held_back"
 FAR_AHEAD = 10**12  # a version that the real node never reaches
 
 
@@ -62,13 +62,13 @@ def position_of(block: str) -> str:
     return block.partition("id: ")[2].partition("\n")[0]
 
 
-def stop_position(nodes: list[Node], comment: str) -> list[str]:
+def stop_position(nodes: list[Node], lines: str) -> list[str]:
     """Makes the streams of these nodes repeat their next position. Returns the positions that they hide."""
     positions: list[str] = []
 
     def repeat(block: str) -> str:
         positions.append(position_of(block))
-        return f": {comment}\nid: {positions[0]}\n\n"
+        return f"{lines}\nid: {positions[0]}\n\n"
 
     for node in nodes:
         node.edit_event = repeat

@@ -69,7 +69,6 @@ def error_has_a_code_until_the_timeout(s: Stage) -> None:
 def error_of_a_registration_has_a_code(s: Stage) -> None:
     """The client keeps the code of the refusal when it gives up on a name."""
     s.store.put("instance", "data")
-    s.a.on(is_write, lambda exchange: exchange.apply().with_fields(code="condition_unmet"))  # an older node has none
     registration = s.client().register("instance", LONG_TTL_MS, "service", "address")
     expect_failure(registration.opening, "condition_failed", "condition_unmet")
 
@@ -98,13 +97,6 @@ def error_has_misleading_words(s: Stage) -> None:
     s.a.on(is_read, responses.NO_SUCH_KEY.with_fields(code="not_found"))
     reply = s.client().get("k").reply()
     expect_equal(reply["result"]["value"] if "result" in reply else "v", "v")
-
-
-@scenario
-def error_is_of_an_older_node(s: Stage) -> None:
-    """Without a code, an absent key and a full node are known by their words."""
-    expect_watch_on_another_node(s, responses.without_code(responses.WATCH_LIMIT))
-    expect_absent_key(s, responses.without_code(responses.NO_SUCH_KEY))
 
 
 @scenario

@@ -1,4 +1,4 @@
-"""Responses that come from a proxy or an older node, and requests that such a server changes."""
+"""Responses that come from a proxy, and requests that such a server changes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 from .. import responses
 from ..checks import expect, expect_equal
 from ..messages import Response
-from ..rules import ALWAYS, DisconnectError, Exchange, is_listing, is_read, is_status, is_write
+from ..rules import ALWAYS, DisconnectError, Exchange, is_read, is_status, is_write
 from ..stage import Stage, scenario
 
 
@@ -87,17 +87,3 @@ def proxy_normalizes_paths(s: Stage) -> None:
     for key in ("a/../b", "a/./b", "a//b", "a b+c%2F?#é"):
         client.put(key, "v").succeeds()
         expect_equal((key, s.store.get(key)), (key, "v"))
-
-
-@scenario
-def older_node_would_ignore_an_option(s: Stage) -> None:
-    """A descending listing is rejected by a node of release 1.1, and never returned in ascending order."""
-
-    def as_release_1_1(exchange: Exchange) -> Response:
-        if exchange.request.query.get("limit", "").startswith("ranged:"):
-            return responses.OLD_LISTING
-        return exchange.serve(exchange.request.with_query(reverse=None))
-
-    s.store.write({"a": "1", "b": "2"})
-    s.a.on(is_listing, as_release_1_1, ALWAYS)
-    s.client().list("", reverse=True).fails_with("rejected")

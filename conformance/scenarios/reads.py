@@ -7,7 +7,7 @@ from dataclasses import replace
 from .. import responses
 from ..checks import expect_equal
 from ..handles import Client
-from ..messages import Request, Response, encode_json
+from ..messages import Request, Response
 from ..rules import ALWAYS, Exchange, is_listing, is_read, lose_request
 from ..stage import Stage, scenario
 
@@ -97,19 +97,6 @@ def absent_key_is_of_a_new_epoch(s: Stage) -> None:
     s.a.on(is_read, lambda exchange: exchange.apply().with_fields(revision=f"{s.cluster.epoch + 1}.0"))
     expect_equal(client.value_of("absent"), None)
     expect_equal(client.value_of("k", from_follower=True), "new")
-
-
-@scenario
-def absent_key_has_no_revision(s: Stage) -> None:
-    """A key that an older leader has reported as absent does not come back from a follower."""
-
-    def omit_revision(exchange: Exchange) -> Response:
-        response = exchange.apply()
-        fields = {name: value for name, value in response.json().items() if name != "revision"}
-        return replace(response, body=encode_json(fields))
-
-    s.a.on(is_read, omit_revision, ALWAYS)
-    expect_deleted_key_to_stay_absent(s)
 
 
 @scenario

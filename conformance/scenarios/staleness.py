@@ -86,9 +86,9 @@ def cache_falls_silent(s: Stage) -> None:
 
 @scenario
 def cache_is_held_back(s: Stage) -> None:
-    """Heartbeats that say `held back` do not keep the copy current."""
+    """Heartbeats that have the code `held_back` do not keep the copy current."""
     cache = s.client().cache("").opened()
-    edit_streams(s, lambda block: re.sub("^:.*", f": {HELD_BACK}", block))
+    edit_streams(s, lambda block: re.sub("^:.*", HELD_BACK, block))
     cache.becomes_stale()
     edit_streams(s, str)
     cache.becomes({})
@@ -101,7 +101,7 @@ def cache_falls_behind_the_leader(s: Stage) -> None:
     cache = s.client().cache("in/").opened()
     s.store.put("in/a", "1")
     cache.becomes({"in/a": "1"})  # a copy that has yet to catch up would turn stale for that reason
-    heartbeats = stop_position(s.cluster.nodes, "nothing new")
+    heartbeats = stop_position(s.cluster.nodes, ": nothing new")
     s.wait_for(lambda: heartbeats, "a heartbeat is sent")
     s.store.put("out", "1")
     cache.becomes_stale()

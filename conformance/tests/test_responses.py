@@ -180,12 +180,6 @@ class Responses(unittest.TestCase):
     def test_no_sequences(self) -> None:
         self.assert_sent(self.limited, put(headers=sequence(time.time_ns() // 10**6)), responses.NO_SEQUENCES)
 
-    def test_old_listing(self) -> None:
-        """Release 1.1 refuses a `ranged:` limit as this one refuses any other word."""
-        refusal = self.leader.send(Request("GET", "/v1/kv", {"limit": "word:1000"}))
-        detail = refusal.json()["detail"].replace("word:", "ranged:")
-        self.assert_alike(responses.without_code(refusal.with_fields(detail=detail)), responses.OLD_LISTING)
-
     def test_history_gone_and_watch_limit_and_cut(self) -> None:
         watch = Request("GET", "/v1/watch", {"prefix": "history"})
         for _ in range(3):

@@ -17,7 +17,6 @@ ALLOWED_IN_CORE = {
     *("abc", "datetime", "math", "operator", "re", "typing", "urllib.parse", "weakref"),
     *("logging", "ssl", "uuid"),  # for a type, for TLS in memory, and for a format
     *("quorate._errors", "quorate._operations", "quorate._reports", "quorate._signals", "quorate._values"),
-    "quorate._older_nodes",
 }
 
 

@@ -195,10 +195,10 @@ class Currency(FakeNodeCase):
         self.assertGreater(len(self.node.requests), 5)
 
     def test_a_heartbeat_that_names_an_unconfirmed_write_keeps_no_copy_current(self) -> None:
-        cache = self.open_cache(stream(": held back by 1.2, 0 of 1 follower\nid: 1.1\n\n", ends=False))
+        cache = self.open_cache(stream("code: held_back\nid: 1.1\n\n", ends=False))
         mirror, connection = cache._mirror, self.node.requests[-1].connection
         self.advance_clock(0.6 * PATIENCE)
-        connection.sendall(b": held back by 1.3, 0 of 1 follower\nid: 1.2\n\n")
+        connection.sendall(b"code: held_back\nid: 1.2\n\n")
         eventually(lambda: mirror._position == (1, 2) and mirror._is_drained)
         self.assertFalse(cache.is_current)
         connection.sendall(b": nothing new\nid: 1.3\n\n")

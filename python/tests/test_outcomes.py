@@ -13,7 +13,7 @@ class Outcomes(FakeNodeCase):
     def test_a_refusal_settles_a_write_only_if_no_copy_can_still_be_applied(self) -> None:
         for responses, conditions, expected in [
             ([DROP, problem(412)], {"if_value": "x"}, quorate.UnknownOutcomeError),
-            ([DROP, problem(412, no_such_lease=True)], {"if_match": "1.1"}, quorate.UnknownOutcomeError),
+            ([DROP, problem(412, code="no_such_lease")], {"if_match": "1.1"}, quorate.UnknownOutcomeError),
             ([problem(503, "unknown"), problem(507)], {}, quorate.UnknownOutcomeError),
         ]:
             with self.subTest(responses=responses, conditions=conditions), self.assertRaises(expected):

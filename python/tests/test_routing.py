@@ -130,7 +130,7 @@ class Routing(FakeNodeCase):
 
     def test_a_follower_must_have_what_the_client_has_seen_or_else_the_leader_is_read(self) -> None:
         leader = FakeNode(self, written(7), entry("leader", 9))
-        absent = problem(404, detail="no such key", revision="2.0")  # as after a failover
+        absent = problem(404, code="no_such_key", revision="2.0")  # as after a failover
         follower = FakeNode(self, entry("follower", 8), absent, problem(504), role="follower", leader="a")
         with (
             mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE),

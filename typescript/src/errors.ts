@@ -1,7 +1,6 @@
 /** What a call throws. The class says whether a write may have been applied. */
 
 import { brand } from "./brand.js";
-import { inferCode } from "./older-nodes.js";
 
 interface Details {
   readonly problem?: Readonly<Record<string, unknown>> | undefined;
@@ -91,7 +90,7 @@ function identify(type: { readonly prototype: Error }, name: string): void {
 }
 
 export function codeOf(problem: Readonly<Record<string, unknown>>): string | undefined {
-  return typeof problem.code === "string" ? problem.code : inferCode(problem);
+  return typeof problem.code === "string" ? problem.code : undefined;
 }
 
 export function closedError(): UnavailableError {

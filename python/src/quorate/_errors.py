@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ._older_nodes import infer_code
-
 
 def code_of(problem: dict[str, Any]) -> str | None:
     code = problem.get("code")
-    return code if isinstance(code, str) else infer_code(problem)
+    return code if isinstance(code, str) else None
 
 
 class QuorateError(Exception):
@@ -43,7 +41,7 @@ class ConditionFailedError(NotAppliedError):
 
 
 class RejectedError(NotAppliedError):
-    """The request is invalid, forbidden or too large, or the nodes are too old for it."""
+    """The request is invalid, forbidden or too large."""
 
 
 class UnavailableError(NotAppliedError):

@@ -65,7 +65,7 @@ def event(version: int, **fields: object) -> str:
 
 DROP: Reply = None
 PAGE: Reply = (200, {"Content-Type": "text/html"}, b"<h1>Down for maintenance</h1>")
-ABSENT = problem(404, detail="no such key")
+ABSENT = problem(404, code="no_such_key")
 
 
 class FakeNode:

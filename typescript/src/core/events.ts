@@ -1,7 +1,6 @@
 /** Parses the server-sent events of a watch. A block of `name: value` lines counts once its blank line has arrived. */
 
 import { parseObject } from "../json.js";
-import { inferCodeOfComment } from "../older-nodes.js";
 import { asRevision, parseEntry, type Revision, type WatchEvent } from "../values.js";
 
 /** The events of a whole batch, or none for a heartbeat, and the position after them. */
@@ -41,7 +40,7 @@ export class EventParser {
     const block = this.#block;
     this.#block = new Map();
     this.isCut ||= block.get("event") === "cut";
-    this.isHeldBack = (block.get("code") ?? inferCodeOfComment(block.get(""))) === "held_back";
+    this.isHeldBack = block.get("code") === "held_back";
     return this.isCut ? undefined : this.#onBlock(block);
   }
 

@@ -12,7 +12,6 @@ import type { Reply } from "./sender.js";
 import { encodeQuery, type Query } from "./urls.js";
 
 const MAX_PAGE_KEYS = 1000;
-const RANGE_PARAMETERS = ["end", "reverse", "min_version", "delimiter", "count"];
 
 interface Page<T> {
   readonly content: T;
@@ -27,9 +26,7 @@ export async function* listing<T>(
   parse: (page: Json) => T,
   scope: Scope,
 ): AsyncGenerator<T, void, undefined> {
-  const size = query.limit ?? MAX_PAGE_KEYS;
-  // A node that would ignore one of these parameters refuses such a limit.
-  const limit = RANGE_PARAMETERS.some((name) => query[name]) ? `ranged:${size}` : size;
+  const limit = query.limit ?? MAX_PAGE_KEYS;
   const parsePage = ({ json }: Reply): Page<T> => {
     store.observe(optional(json.revision, asRevision) ?? NO_REVISION);
     return { content: parse(json), next: optional(json.next, asString) };

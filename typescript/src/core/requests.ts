@@ -1,4 +1,4 @@
-/** Builds the requests of writes, in a form that an older node either honours or refuses. */
+/** Builds the requests of writes. */
 
 import { type Item, itemToJson } from "./item.js";
 import { encodeQuery, fitsInPath, keyPath, type Query } from "./urls.js";
@@ -47,7 +47,7 @@ export function singleRequest(item: Item, query: Query): Request {
   return {
     method: item.op === "put" ? "PUT" : "DELETE",
     path: keyPath(item.key),
-    query: encodeQuery({ ttl: ttlParameter(item), grace: item.grace, lease: item.lease, ...query }),
+    query: encodeQuery({ ttl: item.ttl, grace: item.grace, lease: item.lease, ...query }),
     headers,
     body: item.value,
     w: query.w,
@@ -63,11 +63,4 @@ export function batchRequest(items: readonly Item[], query: Query): Request {
     body: `[${items.map(itemToJson).join(",")}]`,
     w: query.w,
   };
-}
-
-function ttlParameter({ ttl, grace, lease }: Item): string | undefined {
-  if (lease) {
-    return ttl ?? "lease";
-  }
-  return grace ? `graced:${ttl ?? ""}` : ttl;
 }

@@ -48,7 +48,7 @@ export class Store {
       );
     } catch (error) {
       if (isAbsentKey(error)) {
-        this.#seen.observeAbsent(key, error.problem.revision);
+        this.#seen.observeAbsent(error.problem.revision);
         return undefined;
       }
       throw error;
@@ -59,7 +59,7 @@ export class Store {
     const { router, resources } = this.calls;
     scope.signal?.throwIfAborted();
     const follower = fitsInPath(key) && !resources.isClosed && (await router.findFollower(scope.signal));
-    if (!follower || !this.#seen.covers(key)) {
+    if (!follower) {
       return this.get(key, scope);
     }
     const request = getRequest(keyPath(key), { consistency: "local", min_version: this.#seen.minVersion });
@@ -67,7 +67,7 @@ export class Store {
       return await this.calls.readFrom(follower, request, (reply) => this.#parseValue(key, reply), scope);
     } catch (error) {
       if (isAbsentKey(error)) {
-        this.#seen.observeAbsent(key, error.problem.revision);
+        this.#seen.observeAbsent(error.problem.revision);
         return undefined;
       }
       if (!REFUSALS_OF_A_KEY.includes(statusOf(error))) {
@@ -91,7 +91,7 @@ export class Store {
     const parse = (reply: Reply): BatchResult => {
       const results = items.map((item, position) => this.#parseItem(item, position, reply.json));
       if (!writes) {
-        this.#seen.observeReads(items, reply.json);
+        this.#seen.observeReads(reply.json);
       }
       return new BatchResult(writes ? this.#parseWrite(reply) : undefined, results);
     };

@@ -2,15 +2,9 @@
 
 import { asArray, asObject, type Json } from "../json.js";
 import { asRevision, later, NO_REVISION, type Revision } from "../values.js";
-import type { Item } from "./item.js";
-
-const MAX_UNDATED_KEYS = 1024;
 
 export class Watermark {
   #revision = NO_REVISION;
-  /** The keys that an older node has reported absent, without a revision. Once full, the set stands for all keys. */
-  readonly #undated = new Set<string>();
-
   readonly #onNewEpoch: (epoch: number) => void;
 
   constructor(onNewEpoch: (epoch: number) => void) {
@@ -30,28 +24,21 @@ export class Watermark {
   }
 
   /** `revision` is that field of the response. */
-  observeAbsent(key: string, revision: unknown): void {
+  observeAbsent(revision: unknown): void {
     if (typeof revision === "string") {
       this.observe(asRevision(revision));
-    } else if (this.#undated.size < MAX_UNDATED_KEYS) {
-      this.#undated.add(key);
     }
   }
 
   /** For the response to a batch that only reads. */
-  observeReads(items: readonly Item[], response: Json): void {
-    for (const [position, { key }] of items.entries()) {
-      const { revision } = asObject(asArray(response.results)[position]);
+  observeReads(response: Json): void {
+    for (const result of asArray(response.results)) {
+      const { revision } = asObject(result);
       if (revision === undefined) {
-        this.observeAbsent(key, response.revision);
+        this.observeAbsent(response.revision);
       } else {
         this.observe(asRevision(revision));
       }
     }
-  }
-
-  /** Whether `minVersion` keeps a read of this key from going back in time. */
-  covers(key: string): boolean {
-    return this.#undated.size < MAX_UNDATED_KEYS && !this.#undated.has(key);
   }
 }

@@ -116,14 +116,14 @@ export class Write {
    * A hidden first attempt may be applied, so a new key could apply the write twice. Only an earlier time is safe: a
    * node finds the original by its `seq`, and refuses the time if it has dropped that receipt.
    */
-  #keyAfterHiddenAttempt({ sequence, time_ms: time }: Json): string | undefined {
-    return sequence === "ahead" ? this.#key?.replace(/time=\d+$/, `time=${Number(time)}`) : this.#key;
+  #keyAfterHiddenAttempt({ code, time_ms: time }: Json): string | undefined {
+    return code === "sequence_ahead" ? this.#key?.replace(/time=\d+$/, `time=${Number(time)}`) : this.#key;
   }
 
   #checkLeases(): void {
     for (const [position, item] of this.items.entries()) {
       if (item.hasLeaseEnded?.()) {
-        const problem = { item: position + 1, no_such_lease: true };
+        const problem = { item: position + 1, code: "no_such_lease" };
         throw new ConditionFailedError(`the lease ${item.lease} has ended: create a new one`, { problem });
       }
     }

@@ -37,7 +37,7 @@ test("if fetch may have resent a write, only the leader's verdict proves that it
 test("if fetch may resend, no write goes without an idempotency key", async () => {
   await using node = await FakeNode.start();
   node.respond = (exchange) =>
-    node.exchanges.length === 1 ? exchange.refuse(429, { too_many_idempotency_keys: true }) : exchange.succeed();
+    node.exchanges.length === 1 ? exchange.refuse(429, { code: "too_many_idempotency_keys" }) : exchange.succeed();
   await clientOfPage(node).put("k", "v");
   assert.ok(node.exchanges[1]?.request.headers["idempotency-key"]);
 });
@@ -51,14 +51,14 @@ async function keysAfterRefusal(fields: object): Promise<string[]> {
 }
 
 test("if fetch may resend, a write keeps a sequence that a node can no longer recognise", async () => {
-  for (const fields of [{ sequence: "expired", time_ms: Date.now() + HOUR }, { sequence: "unsupported" }]) {
+  for (const fields of [{ code: "sequence_expired", time_ms: Date.now() + HOUR }, { code: "sequence_unsupported" }]) {
     const [first, second] = await keysAfterRefusal(fields);
     assert.equal(second, first);
   }
 });
 
 test("if fetch may resend, a clock that is ahead changes only the time of a sequence", async () => {
-  const [first, second] = await keysAfterRefusal({ sequence: "ahead", time_ms: 1000 });
+  const [first, second] = await keysAfterRefusal({ code: "sequence_ahead", time_ms: 1000 });
   assert.equal(second, first?.replace(/time=.*/, "time=1000"));
 });
 

@@ -30,7 +30,7 @@ test("a report has the outcome of all attempts", async () => {
     (exchange) => exchange.refuse(400),
     (exchange) => exchange.disconnect(),
     (exchange) => exchange.refuse(507),
-    (exchange) => exchange.refuse(404, { detail: "no such key" }),
+    (exchange) => exchange.refuse(404, { code: "no_such_key" }),
   ];
   await using node = await FakeNode.start((exchange) => script.shift()?.(exchange));
   const [client, reports] = observedClient(node);

@@ -7,8 +7,7 @@ from contextlib import suppress
 from typing import Literal, NamedTuple
 from uuid import UUID
 
-from .._errors import ConditionFailedError, RejectedError
-from .._older_nodes import is_from_older_release
+from .._errors import ConditionFailedError
 from .._operations import Duration, Op, Quorum, checked_key, seconds
 from .._values import BatchResult, Entry, Revision, WriteResult
 from .requests import single_request
@@ -52,7 +51,6 @@ class ClaimKey:
         self.grace = grace
         self.revision: Revision | None = None  # the latest known one with this claim's content
         self._runtime = store.calls.runtime
-        self._fences_by_revision = self._runtime.turn()
         # The first line is unique to this claim, and has the form that the Java client reads.
         owner = f"{kind} {UUID(bytes=self._runtime.random_bytes(16), version=4)} of process {self._runtime.pid}"
         self._content = (owner + "\n" + value if value else owner).encode()
@@ -69,16 +67,13 @@ class ClaimKey:
 
     async def write(self, operations: Sequence[Op]) -> BatchResult | None:
         """Applies a batch if the key is this claim's. A renewal would outdate a revision while the batch is queued."""
+        fence = Op.check(self.name, if_value=self._content)
         try:
-            return await self._write_if(operations, Op.check(self.name, if_value=self._content))
-        except RejectedError as error:
-            if not is_from_older_release(error.problem):
+            return await self.store.batch([*operations, fence], self.w)
+        except ConditionFailedError as error:
+            if error.index < len(operations):
                 raise
-        async with self._fences_by_revision:  # one at a time, so that they do not queue behind each other
-            while True:
-                result = await self._write_if(operations, Op.check(self.name, if_match=self.revision))
-                if result or not await self.refresh(None):
-                    return result
+            return None
 
     async def refresh(self, scope: Scope | None) -> bool:
         """Catches up with a write of unknown outcome. Returns whether the key is this claim's."""
@@ -100,19 +95,8 @@ class ClaimKey:
 
     async def delete_unconfirmed(self, scope: Scope) -> None:
         """Undoes a `create` of unknown outcome. A read would miss an unconfirmed write, but a condition sees it."""
-        try:
-            with suppress(ConditionFailedError):
-                await self.store.write(Op.delete(self.name, if_value=self._content), self.w, scope)
-        except RejectedError:  # the nodes are too old for if_value
-            await self.delete(scope)
-
-    async def _write_if(self, operations: Sequence[Op], fence: Op) -> BatchResult | None:
-        try:
-            return await self.store.batch([*operations, fence], self.w)
-        except ConditionFailedError as error:
-            if error.index < len(operations):
-                raise
-            return None
+        with suppress(ConditionFailedError):
+            await self.store.write(Op.delete(self.name, if_value=self._content), self.w, scope)
 
     async def _put(self, revision: Revision | None, scope: Scope, queue: Mapping[str, object], hold: float) -> Grant:
         # Counted from before the first attempt, because any attempt may be the one that was applied.

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from typing import Literal, NamedTuple
 
-from .._older_nodes import infer_code_of_comment
 from .._signals import reraise_if_from_handler
 from .._values import MALFORMED, Entry, Event, Revision
 from .ports import NetworkError
@@ -47,7 +46,7 @@ class EventParser:
             return []
         block, self._block = self._block, {}
         self.cut |= block.get("event") == "cut"
-        self.held_back = block.get("code", infer_code_of_comment(block.get("", ""))) == "held_back"
+        self.held_back = block.get("code") == "held_back"
         return [] if self.cut else self._on_block(block)
 
     def _on_block(self, block: dict[str, str]) -> list[Step]:

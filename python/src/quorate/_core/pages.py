@@ -15,7 +15,6 @@ from .urls import encode_query
 T = TypeVar("T")
 
 MAX_PAGE_KEYS = 1000
-RANGE_PARAMETERS = ("end", "reverse", "min_version", "delimiter", "count")
 
 
 class Pages(Generic[T]):
@@ -32,9 +31,6 @@ class Pages(Generic[T]):
         self._left = limit
         if method == "GET":
             query["consistency"] = "confirmed"
-        if any(query.get(name) for name in RANGE_PARAMETERS):
-            # A node that would ignore one of these parameters refuses such a limit.
-            query["limit"] = f"ranged:{query.get('limit', MAX_PAGE_KEYS)}"
 
     async def fetch(self, store: Store, scope: Scope | None = None) -> list[T]:
         request = Request(self._method, "/v1/kv", encode_query(self._query))

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 from .._errors import ConditionFailedError, HistoryGoneError, QuorateError, RejectedError, UnavailableError
-from .._older_nodes import is_from_older_release
 from .http import Response
 from .urls import Endpoint
 from .writes import Write
@@ -26,8 +25,6 @@ def refusal(endpoint: Endpoint, response: Response, write: Write | None) -> Quor
         return RejectedError(message) if status in PROXY_REFUSALS else UnavailableError(message)
     if (write and write.correct_key(problem)) or status in TRANSIENT:
         return UnavailableError(f"{endpoint}: {problem['detail']}", problem)
-    if is_from_older_release(problem):
-        return RejectedError("the node's release is too old for this call: upgrade all nodes", problem)
     return {410: HistoryGoneError, 412: ConditionFailedError}.get(status, RejectedError)(problem["detail"], problem)
 
 

@@ -1,4 +1,4 @@
-"""Builds the requests of writes, in a form that an older node either honours or refuses."""
+"""Builds the requests of writes."""
 
 from __future__ import annotations
 
@@ -24,10 +24,6 @@ def single_request(operation: Op, query: Mapping[str, object], hold: float = 0) 
     for field, header in CONDITION_HEADERS:
         if tag := fields.pop(field, None):
             headers += f"{header}: *\r\n" if tag == "*" else f'{header}: "{tag}"\r\n'
-    if "lease" in fields:
-        fields.setdefault("ttl", "lease")
-    elif "grace" in fields:
-        fields["ttl"] = "graced:" + fields.get("ttl", "")
     return Request(method, path, encode_query(fields), headers, operation._value, hold)
 
 

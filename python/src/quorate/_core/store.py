@@ -32,21 +32,21 @@ class Store:
             return await self.calls.read(request, self._parse_entry, scope)
         except RejectedError as error:
             if is_absent_key(error):
-                self.seen.observe_absent(checked_key(key), error.problem.get("revision"))
+                self.seen.observe_absent(error.problem.get("revision"))
                 return None
             raise
 
     async def get_from_follower(self, key: str) -> Entry | None:
         key = checked_key(key)
         path, minimum = key_path(key), self.seen.revision
-        if not self.calls.closed and self.seen.covers(key) and (follower := await self.calls.router.find_follower()):
+        if not self.calls.closed and (follower := await self.calls.router.find_follower()):
             query = {"consistency": "local", "min_version": minimum if any(minimum) else None}
             request = Request("GET", path, encode_query(query))
             try:
                 return await self.calls.read_from(follower, request, self._parse_entry)
             except QuorateError as error:
                 if is_absent_key(error):
-                    self.seen.observe_absent(key, error.problem.get("revision"))
+                    self.seen.observe_absent(error.problem.get("revision"))
                     return None
                 if error.problem.get("status") not in (400, 403, 414):  # these concern the key, not the node
                     self.calls.router.abandon(follower, error)
@@ -66,18 +66,18 @@ class Store:
         def parse(response: Response) -> BatchResult:
             body = response.json() if kinds - {"put", "delete"} else {"results": []}
             if not writes:
-                self._observe_reads(operations, body)
+                self._observe_reads(body)
             return BatchResult(self._parse_write(response) if writes else None, body["results"])
 
         request = batch_request(operations, {"w": w})
         return await (self.calls.write(request, operations, parse) if writes else self.calls.read(request, parse))
 
-    def _observe_reads(self, operations: Sequence[Op], body: dict[str, Any]) -> None:
-        for operation, result in zip(operations, body["results"]):
+    def _observe_reads(self, body: dict[str, Any]) -> None:
+        for result in body["results"]:
             if "revision" in result:
                 self.seen.observe(Revision.parse(result["revision"]))
             else:
-                self.seen.observe_absent(operation._fields["key"], body.get("revision"))
+                self.seen.observe_absent(body.get("revision"))
 
     def _parse_entry(self, response: Response) -> Entry:
         entry = Entry.from_json(response.json())

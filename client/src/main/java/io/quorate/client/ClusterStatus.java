@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  *     said so
  * @param reason why, in one sentence
  * @param zones the zones that have a voter, in the order of their names
- * @param problems what an operator should fix; nodes before release 1.2 report none
+ * @param problems what an operator should fix
  * @param uninspected the IDs of running voters whose own problems were requested, but are unknown:
  *     the client cannot reach them, or their release reports none
  */

@@ -17,9 +17,6 @@ import java.util.TreeMap;
  * <pre>{@code
  * for (KeyValue entry : client.list(Listing.of("events/").reverse().limit(10))) { ... }
  * }</pre>
- *
- * <p>A leader of release 1.1 or earlier refuses {@link #end}, {@link #reverse}, {@link #delimiter},
- * {@link #minVersion} and counts. The call then fails with a {@link RejectedException}.
  */
 public final class Listing {
   private static final long UNLIMITED = Long.MAX_VALUE;
@@ -29,7 +26,7 @@ public final class Listing {
   private final long limit;
   private final boolean values;
 
-  /** The parameters that earlier releases would ignore. */
+  /** The further parameters of the query. */
   private final Map<String, String> extensions;
 
   private Listing(
@@ -116,7 +113,7 @@ public final class Listing {
   }
 
   private Request request() {
-    String size = (extensions.isEmpty() ? "" : Calls.RANGED) + Math.min(limit, Calls.MAX_PAGE);
+    long size = Math.min(limit, Calls.MAX_PAGE);
     Request request =
         Request.get("/v1/kv?consistency=confirmed&limit=" + size + "&values=" + values)
             .withParameter("prefix", prefix)

@@ -9,14 +9,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread's wait for a lock: in the leader's queue, or else by trying again whenever the key may
- * be free. However the wait ends, it leaves no key that nobody holds.
+ * One thread's wait for a lock: in the leader's queue, or else by trying again and again. However
+ * the wait ends, it leaves no key that nobody holds.
  */
 final class LockWait {
 
@@ -26,7 +24,7 @@ final class LockWait {
   /** A poll leaves most of a call's timeout for a failover. */
   private static final int POLLS_PER_TIMEOUT = 4;
 
-  /** How often a waiter outside the queue tries, even if no watch reports a release. */
+  /** How often a waiter outside the queue tries. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private static final Duration PAUSE_AFTER_DOUBT = Duration.ofMillis(100);
@@ -39,10 +37,6 @@ final class LockWait {
   private final LockClaim claim;
   private final Duration poll;
   private final QueueCall.Place place;
-  private final Semaphore released = new Semaphore(0);
-
-  /** Null unless the cluster has turned out to have no queue. */
-  private @Nullable CompletableFuture<Watch> watch;
 
   /** Whether a write has created the key, or may yet do so, without yielding a lock. */
   private boolean inDoubt;
@@ -69,9 +63,6 @@ final class LockWait {
       return lock;
     } finally {
       onWaitEnded.run();
-      if (watch != null && !watch.cancel(false)) {
-        watch.thenAccept(Watch::close);
-      }
       if (inDoubt) {
         cleanUp(lock);
       }
@@ -79,7 +70,6 @@ final class LockWait {
   }
 
   private @Nullable FencedLock waitOnce() {
-    released.drainPermits();
     long sentNanos = System.nanoTime();
     QueueCall.Result result;
     try {
@@ -94,9 +84,8 @@ final class LockWait {
     }
     return switch ((NotGranted) result) {
       case STILL_QUEUED -> adopt();
-      case QUEUE_FULL -> orPause(tryOnce(), RETRY);
-      case HELD -> orAwaitRelease(adopt());
-      case UNSUPPORTED -> orAwaitRelease(tryOnce());
+      case HELD -> orPause(adopt(), RETRY);
+      case NO_QUEUE -> orPause(tryOnce(), RETRY);
     };
   }
 
@@ -105,30 +94,12 @@ final class LockWait {
     return inDoubt && calls.ownRevision() != null ? tryOnce() : null;
   }
 
-  private @Nullable FencedLock orAwaitRelease(@Nullable FencedLock lock) {
-    if (lock == null && watch == null && !place.isOver()) {
-      // In the background, because the nodes may have no watch to spare.
-      watch =
-          calls
-              .dispatcher()
-              .submitJob(List.of(), () -> client.watchKey(claim.name(), this::onEvents));
-      watch.thenRun(released::release);
-    }
-    return orPause(lock, RETRY);
-  }
-
-  private void onEvents(List<Event> events) {
-    if (events.get(0).type() != Event.Type.PUT) {
-      released.release();
-    }
-  }
-
   private @Nullable FencedLock orPause(@Nullable FencedLock lock, Duration pause) {
     if (lock != null || place.isOver()) {
       return lock;
     }
     try {
-      released.tryAcquire(place.remaining(pause).toNanos(), TimeUnit.NANOSECONDS);
+      TimeUnit.NANOSECONDS.sleep(place.remaining(pause).toNanos());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Failures.interrupted();

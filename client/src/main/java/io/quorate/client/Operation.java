@@ -115,8 +115,7 @@ public final class Operation {
   /**
    * The value does not expire during an outage in which nobody can renew it, nor until this long
    * after writes are possible again. Follows {@link #ttl} or {@link #renew}; a renewal without a
-   * grace period keeps the current one. The write fails with a {@link RejectedException} while a
-   * node is of release 1.1 or earlier.
+   * grace period keeps the current one.
    */
   public Operation grace(Duration time) {
     if (item.ttl().isEmpty() || item.ttl().equals("keep")) {
@@ -127,8 +126,7 @@ public final class Operation {
 
   /**
    * For an add: a counter that the add creates is deleted after this time, and an existing one
-   * keeps its time to live. Replaces a time to live or lease, and is replaced by one. The write
-   * fails with a {@link RejectedException} if the leader is of release 1.1 or earlier.
+   * keeps its time to live. Replaces a time to live or lease, and is replaced by one.
    */
   public Operation ttlIfNew(Duration time) {
     if (item.kind() != Item.Kind.ADD) {
@@ -207,10 +205,7 @@ public final class Operation {
     return ifValue(expected.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Applies only if the key has exactly this value. Not for a renewal. The write fails with a
-   * {@link RejectedException} if the leader is of release 1.1 or earlier.
-   */
+  /** Applies only if the key has exactly this value. Not for a renewal. */
   public Operation ifValue(byte[] expected) {
     if (item.kind() == Item.Kind.PATCH) {
       throw new IllegalArgumentException(

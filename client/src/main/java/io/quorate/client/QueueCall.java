@@ -31,11 +31,10 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
   enum NotGranted implements Result {
     /** The place is reserved for the next poll. */
     STILL_QUEUED,
-    /** The wait is over, or the leader is of a release that ignores it. */
+    /** The wait is over. */
     HELD,
-    /** The cluster has a node of such a release. */
-    UNSUPPORTED,
-    QUEUE_FULL
+    /** The queue is full, or a leader of 1.6 has none because a member has never responded. */
+    NO_QUEUE
   }
 
   /** What the polls of one wait share. */
@@ -115,8 +114,8 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     return switch (response.status()) {
       case 412 ->
           response.hasCode(ErrorCodes.STILL_QUEUED) ? NotGranted.STILL_QUEUED : NotGranted.HELD;
-      case 409 -> response.hasCode(ErrorCodes.FEATURE_UNAVAILABLE) ? NotGranted.UNSUPPORTED : null;
-      case 429 -> NotGranted.QUEUE_FULL;
+      case 409 -> response.hasCode(ErrorCodes.FEATURE_UNAVAILABLE) ? NotGranted.NO_QUEUE : null;
+      case 429 -> NotGranted.NO_QUEUE;
       default -> null;
     };
   }

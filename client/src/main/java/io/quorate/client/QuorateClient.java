@@ -307,10 +307,7 @@ public final class QuorateClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Also works with nodes of release 1.0, and with a number that {@code add} refuses, such as one
-   * followed by a newline.
-   */
+  /** Also works with a number that {@code add} refuses, such as one followed by a newline. */
   long incrementByUpdate(String key, long amount, Quorum quorum) {
     byte[] sum =
         update(
@@ -471,7 +468,6 @@ public final class QuorateClient implements AutoCloseable {
    * @throws IllegalArgumentException unless the time to live and any grace period are from a second
    *     to a year
    * @throws ConditionFailedException if the key exists
-   * @throws RejectedException for a grace period while a node is of release 1.1 or earlier
    */
   public Lease lease(String name, Duration ttl, Duration grace, Quorum quorum) {
     return locks.open(

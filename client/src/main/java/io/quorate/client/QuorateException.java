@@ -18,7 +18,7 @@ public abstract sealed class QuorateException extends RuntimeException
   /**
    * The code of the node's response that has ended the call, such as {@code disk_full}. The manual
    * lists the codes, and later nodes may send others. Empty if no node has named a cause, as after
-   * a broken connection, and for most errors of nodes before 1.6.
+   * a broken connection.
    *
    * <p>The code describes one attempt. Only the class says whether the call may have been applied.
    */

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.http.Request;
 
 /**
@@ -11,10 +10,7 @@ public final class Quorum {
   /** The cluster's write quorum. */
   public static final Quorum DEFAULT = new Quorum("");
 
-  /**
-   * A majority of the nodes, the leader included, and at least a fixed minimum write quorum. A
-   * leader of release 1.1 or earlier rejects it.
-   */
+  /** A majority of the nodes, the leader included, and at least a fixed minimum write quorum. */
   public static final Quorum AUTO = new Quorum("auto");
 
   /** A majority of the followers, which in a cluster of three is both. See {@link #AUTO}. */
@@ -62,8 +58,7 @@ public final class Quorum {
 
   /**
    * This quorum, with which a write also waits until it is persisted in this many zones, the
-   * leader's included. If the cluster has fewer, or the leader's release has no zones, the write
-   * fails with a {@link RejectedException}.
+   * leader's included. If the cluster has fewer, the write fails with a {@link RejectedException}.
    *
    * @throws IllegalArgumentException if the count is below 1
    */
@@ -75,12 +70,8 @@ public final class Quorum {
   }
 
   Request applyTo(Request request) {
-    if (zones > 0) {
-      return request
-          .withParameter("w", DecodedResponse.ZONED + parameter)
-          .withParameter("zones", Integer.toString(zones));
-    }
-    return parameter.isEmpty() ? request : request.withParameter("w", parameter);
+    Request withQuorum = parameter.isEmpty() ? request : request.withParameter("w", parameter);
+    return zones > 0 ? withQuorum.withParameter("zones", Integer.toString(zones)) : withQuorum;
   }
 
   @Override

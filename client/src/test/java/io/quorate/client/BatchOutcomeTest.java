@@ -7,16 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counters and transactions with older nodes, lost responses and endless conflicts. */
+/** Counters and transactions with refusals, lost responses and endless conflicts. */
 final class BatchOutcomeTest extends AgainstFakeNode {
   private static final String VALUE = "{'key':'n','value':'4','epoch':1,'version':6}";
   private static final String REPLAYED =
       "{'epoch':1,'version':7,'acks':1,'required':1,'results':[{'key':'n','revision':'1.7','sum':5},{'key':'k','unknown':true}]}";
-  private static final String OLD_LEADER =
-      "{'detail':'item 1: op=add: op takes put or delete','outcome':'not_applied'}";
+  private static final String UNAVAILABLE =
+      "{'detail':'not yet','code':'feature_unavailable','outcome':'not_applied'}";
 
   BatchOutcomeTest() {
     node.status = "'role':'leader','sequenced_writes':true,'transactions':true";
@@ -39,9 +38,9 @@ final class BatchOutcomeTest extends AgainstFakeNode {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, false", "true, false", "false, true"})
-  void olderOrDowngradableClusterGetsNoAdd(boolean async, boolean upgraded) {
-    node.status = "'role':'leader'" + (upgraded ? ",'transactions':true" : "");
+  @ValueSource(booleans = {false, true})
+  void clusterWithoutTransactionsGetsNoAdd(boolean async) {
+    node.status = "'role':'leader','transactions':false";
     node.then(200, VALUE).then(200, FakeNode.WRITTEN);
     assertThat(increment(async)).isEqualTo(5);
     assertThat(node.requests()).map(FakeNode.Received::body).containsExactly("", "5");
@@ -50,9 +49,9 @@ final class BatchOutcomeTest extends AgainstFakeNode {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void addInDoubtNeverFallsBack(boolean async) {
-    node.then(FakeNode.HANG_UP, "").then(400, OLD_LEADER);
+    node.then(FakeNode.HANG_UP, "").then(409, UNAVAILABLE);
     assertThatThrownBy(() -> increment(async))
-        .hasMessageContainingAll("may or may not be applied", "upgrade all nodes");
+        .hasMessageContainingAll("may or may not be applied", "not yet");
     assertThat(node.requests()).hasSize(2);
   }
 

@@ -52,7 +52,7 @@ final class ClientListenerTest implements ClientListener {
     node.then(200, FakeNode.WRITTEN)
         .thenProblem(503, "not_applied")
         .then(200, FakeNode.WRITTEN)
-        .then(404, "{'detail':'no such key'}")
+        .then(404, "{'detail':'absent','code':'no_such_key'}")
         .thenProblem(412, "not_applied");
     try (QuorateClient client = QuorateClient.builder(node.url()).listener(this).build()) {
       client.delete("k");
@@ -88,7 +88,7 @@ final class ClientListenerTest implements ClientListener {
     node.when(
         request -> request.target().startsWith("/v1/kv/k") && request.body().isEmpty(),
         404,
-        "{'detail':'no such key'}");
+        "{'detail':'absent','code':'no_such_key'}");
     try (QuorateClient client = QuorateClient.builder(node.url()).listener(this).build()) {
       client.async().update("k", absent -> new byte[1], Quorum.DEFAULT).join();
       // This node has no transactions, so the increment falls back to an update.

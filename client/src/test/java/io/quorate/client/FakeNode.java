@@ -41,7 +41,6 @@ final class FakeNode implements AutoCloseable {
   volatile String status = "'role':'leader','id':'a','cluster_id':'c'";
   volatile int statusCode = 200;
   volatile String location = "";
-  volatile String ignoredParameters = "";
 
   private final Queue<Reply> script = new ConcurrentLinkedQueue<>();
   private final List<Rule> rules = new CopyOnWriteArrayList<>();
@@ -114,7 +113,6 @@ final class FakeNode implements AutoCloseable {
         byte[] body = reply.body().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", reply.type());
         exchange.getResponseHeaders().set("Location", location);
-        exchange.getResponseHeaders().set("Ignored-Parameters", ignoredParameters);
         exchange.sendResponseHeaders(reply.status(), body.length);
         exchange.getResponseBody().write(body);
       }

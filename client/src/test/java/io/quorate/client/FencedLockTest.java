@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock whose cluster misbehaves. */
 final class FencedLockTest extends AgainstFakeNode {
-  private static final String ABSENT = "{'detail':'no such key'}";
+  private static final String ABSENT = "{'detail':'absent','code':'no_such_key'}";
 
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -49,7 +49,7 @@ final class FencedLockTest extends AgainstFakeNode {
 
   @Test
   void waiterKeepsItsTicketFromPollToPollAndAcrossAFailover() throws InterruptedException {
-    node.then(412, "{'detail':'held','outcome':'not_applied','queued':true,'ticket':'17'}")
+    node.then(412, "{'detail':'held','outcome':'not_applied','code':'still_queued','ticket':'17'}")
         .thenProblem(503, "not_applied")
         .then(200, FakeNode.WRITTEN);
     client.lock("name", HOUR);
@@ -65,16 +65,8 @@ final class FencedLockTest extends AgainstFakeNode {
     node.when(
         request -> request.target().contains("wait="),
         status,
-        "{'detail':'no','outcome':'not_applied','unsupported':true}");
+        "{'detail':'no','outcome':'not_applied','code':'feature_unavailable'}");
     node.then(404, ABSENT).then(200, FakeNode.WRITTEN);
-    assertThat(client.lock("name", HOUR).isHeld()).isTrue();
-  }
-
-  @Test
-  @Tag("slow")
-  void waiterAtAnOlderLeaderNeedsNoWatch() throws InterruptedException {
-    node.when(request -> request.target().startsWith("/v1/watch"), 503, "{'detail':'limit'}");
-    node.thenProblem(412, "not_applied").then(200, FakeNode.WRITTEN);
     assertThat(client.lock("name", HOUR).isHeld()).isTrue();
   }
 

@@ -53,7 +53,8 @@ final class ForeignResponseTest extends AgainstFakeNode {
     respond(foreign).then(200, FakeNode.WRITTEN);
     respond(foreign).then(200, ENTRY);
     respond(foreign).then(200, "{'keys':[" + ENTRY + "],'next':null}");
-    respond(foreign).then(404, "{'detail':'version 1.9 was never assigned'}");
+    respond(foreign)
+        .then(404, "{'detail':'version 1.9 was never assigned','code':'no_such_write'}");
     respond(foreign).then(200, ": watching\nid: 1.7\n\n");
     assertThat(client.put("k", "v").revision()).isEqualTo(new Revision(1, 7));
     assertThat(client.get("k").orElseThrow().text()).isEqualTo("v");

@@ -34,7 +34,7 @@ final class GraceTest extends AgainstFakeNode {
   }
 
   private static boolean setsTtl(FakeNode.Received request) {
-    return request.target().contains("ttl=graced");
+    return request.target().contains("ttl=");
   }
 
   /** The value that the lease has written to its key. */
@@ -55,12 +55,11 @@ final class GraceTest extends AgainstFakeNode {
   }
 
   @Test
-  void earlierReleaseRefusesTheWrite() {
-    node.then(400, "{'detail':'ttl=graced:1s: ttl takes keep','outcome':'not_applied'}")
-        .then(400, "{'detail':'item 1: grace is not a field of an item','outcome':'not_applied'}");
-    assertThatThrownBy(() -> client.write(PUT.ifAbsent())).hasMessageContaining("has no grace");
-    assertThatThrownBy(() -> client.batch(List.of(PUT))).hasMessageContaining("has no grace");
-    assertThat(node.requests().get(0).target()).contains("ttl=graced%3A1s&grace=60s");
+  void writeAndBatchSendTheGracePeriod() {
+    serve("");
+    client.write(PUT.ifAbsent());
+    client.batch(List.of(PUT));
+    assertThat(node.requests().get(0).target()).contains("ttl=1s&grace=60s");
     assertThat(node.requests().get(1).body()).contains("\"ttl\":\"1s\",\"grace\":\"60s\"");
   }
 

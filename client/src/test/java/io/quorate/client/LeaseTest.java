@@ -35,7 +35,7 @@ final class LeaseTest extends AgainstFakeNode {
   @Test
   void missingLeaseDoesNotRuleOutAnEarlierAttempt() {
     node.thenProblem(503, "unknown")
-        .then(412, "{'detail':'none','outcome':'not_applied','no_such_lease':true}");
+        .then(412, "{'detail':'none','outcome':'not_applied','code':'no_such_lease'}");
     Operation put = Operation.put("key", "value").lease("name").ifMatch(new Revision(1, 1));
     assertThatThrownBy(() -> client.write(put)).isInstanceOf(UnknownOutcomeException.class);
   }

@@ -28,7 +28,7 @@ final class ManualNode implements AutoCloseable {
     }
 
     void respondAbsent() throws IOException {
-      respond(404, KEEP_ALIVE, "{'status':404,'detail':'no such key'}");
+      respond(404, KEEP_ALIVE, "{'status':404,'detail':'absent','code':'no_such_key'}");
     }
 
     void respond(int status, String fields, String json) throws IOException {

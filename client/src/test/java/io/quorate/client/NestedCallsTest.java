@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 final class NestedCallsTest {
   private static final byte[] VALUE = {1};
 
-  private final FakeNode node = new FakeNode().then(404, "{'detail':'no such key'}");
+  private final FakeNode node =
+      new FakeNode().then(404, "{'detail':'absent','code':'no_such_key'}");
   private final QuorateClient client =
       QuorateClient.builder(node.url()).timeout(Duration.ofSeconds(3)).build();
   private final AsyncClient async = client.async();

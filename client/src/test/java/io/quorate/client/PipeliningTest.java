@@ -262,7 +262,7 @@ final class PipeliningTest {
 
   @Test
   void updatesThatFillTheirLaneMayWaitForAnotherJob() throws Exception {
-    try (FakeNode empty = new FakeNode().then(404, "{'detail':'no such key'}");
+    try (FakeNode empty = new FakeNode().then(404, "{'detail':'absent','code':'no_such_key'}");
         QuorateClient nesting = QuorateClient.connect(empty.url())) {
       empty.when(request -> !request.header("Idempotency-Key").isEmpty(), 200, FakeNode.WRITTEN);
       Phaser allRunning = new Phaser(Pipelines.EXCLUSIVE_CAPACITY);

@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,14 +14,6 @@ final class QuorumTest extends AgainstFakeNode {
     client.write(PUT, Quorum.parse("auto"));
     client.write(PUT, Quorum.AUTO.inZones(2));
     assertThat(node.requests().get(0).target()).contains("w=auto");
-    assertThat(node.requests().get(1).target()).contains("w=zoned%3Aauto&zones=2");
-  }
-
-  @Test
-  void refusalByAnEarlierReleaseSaysSo() {
-    node.then(400, "{'detail':'w=auto: w takes 0 to 2, majority or all','outcome':'not_applied'}");
-    assertThatThrownBy(() -> client.write(PUT, Quorum.AUTO))
-        .isInstanceOf(RejectedException.class)
-        .hasMessageContaining("has no w=auto");
+    assertThat(node.requests().get(1).target()).contains("w=auto&zones=2");
   }
 }

@@ -91,7 +91,7 @@ final class SharedStreamTest extends AgainstFakeNode {
   }
 
   @Test
-  void olderNodeIsWatchedByTheCommonPrefixAndThenByKey() {
+  void nodeThatRefusesListsIsWatchedByTheCommonPrefixAndThenByKey() {
     node.when(target("prefix=k%2F&"), 200, start("1.0") + put("k/10", 8) + put("k/1", 9));
     node.when(LIST, 405, REFUSED);
     await().untilAsserted(() -> assertThat(seen).containsExactly("k/1"));

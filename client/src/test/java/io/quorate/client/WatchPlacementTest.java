@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 final class WatchPlacementTest {
   private static final Predicate<FakeNode.Received> WATCH =
       request -> request.target().startsWith("/v1/watch");
-  private static final String FULL = "{'detail':'2 watches are open, which is the limit'}";
+  private static final String FULL =
+      "{'detail':'2 watches are open, which is the limit','code':'too_many_watches'}";
   private static final String GONE = "{'detail':'gone'}";
   private static final String STREAM = ": watching\nid: 1.7\n\n";
   private static final Revision AFTER = new Revision(1, 7);

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the client repeats, and what it reports about a write. */
 final class WriteOutcomeTest extends AgainstFakeNode {
-  private static final String OLD_LEADER =
-      "{'detail':'Idempotency-Key: has a space','outcome':'not_applied'}";
+  private static final String NO_SEQUENCES =
+      "{'detail':'off','code':'sequence_unsupported','outcome':'not_applied'}";
 
   WriteOutcomeTest() {
     node.status = "'role':'leader','sequenced_writes':true";
@@ -81,15 +81,15 @@ final class WriteOutcomeTest extends AgainstFakeNode {
 
   @Test
   void writeWithoutAKeyIsNeverRepeatedInDoubt() {
-    node.then(400, OLD_LEADER)
-        .then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
+    node.then(409, NO_SEQUENCES)
+        .then(429, "{'detail':'full','outcome':'not_applied','code':'too_many_idempotency_keys'}")
         .then(FakeNode.HANG_UP, "");
     assertThatThrownBy(() -> client.put("k", "v")).isInstanceOf(UnknownOutcomeException.class);
     assertThat(idempotencyKeys()).hasSize(3).endsWith("");
   }
 
   private static String sequenceRefusal(String reason) {
-    return "{'detail':'refused','outcome':'not_applied','time_ms':5000000000000,'sequence':'"
+    return "{'detail':'refused','outcome':'not_applied','time_ms':5000000000000,'code':'sequence_"
         + reason
         + "'}";
   }
@@ -139,7 +139,7 @@ final class WriteOutcomeTest extends AgainstFakeNode {
   void sequenceInDoubtIsKeptWhileItIsUnsupported() {
     node.then(FakeNode.HANG_UP, "")
         .then(409, sequenceRefusal("unsupported"))
-        .then(400, OLD_LEADER)
+        .then(409, NO_SEQUENCES)
         .then(200, FakeNode.WRITTEN);
     client.put("k", "v");
     assertThat(Set.copyOf(idempotencyKeys())).hasSize(1);
@@ -148,8 +148,8 @@ final class WriteOutcomeTest extends AgainstFakeNode {
   @Test
   void fencedWriteWithoutAKeyIsRepeatedButNeverAppliedTwice() throws InterruptedException {
     node.then(200, FakeNode.WRITTEN)
-        .then(400, OLD_LEADER)
-        .then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
+        .then(409, NO_SEQUENCES)
+        .then(429, "{'detail':'full','outcome':'not_applied','code':'too_many_idempotency_keys'}")
         .then(FakeNode.HANG_UP, "")
         .thenProblem(412, "not_applied")
         .then(200, FakeNode.WRITTEN);
@@ -177,7 +177,7 @@ final class WriteOutcomeTest extends AgainstFakeNode {
 
   @Test
   void onlyANodeCanSayThatAKeyIsAbsent() {
-    node.then(404, "{'detail':'no such key'}").then(403, "a proxy's page");
+    node.then(404, "{'detail':'absent','code':'no_such_key'}").then(403, "a proxy's page");
     assertThat(client.get("../a b?")).isEmpty();
     assertThatThrownBy(() -> client.get("..")).isInstanceOf(RejectedException.class);
     assertThat(node.requests())

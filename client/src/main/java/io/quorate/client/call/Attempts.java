@@ -69,11 +69,8 @@ public final class Attempts {
     return router.acceptsSequences();
   }
 
-  /**
-   * An operator turns sequences off to keep a downgrade possible, which an implicit add would end.
-   */
   boolean mayUseTransactions() {
-    return router.acceptsSequences() && router.acceptsTransactions();
+    return router.acceptsTransactions();
   }
 
   boolean mayUseLists() {

@@ -24,9 +24,6 @@ import java.util.function.LongConsumer;
 public final class Calls {
   public static final int MAX_PAGE = 1_000;
 
-  /** Precedes the value of {@code limit}, which nodes that would ignore a parameter then refuse. */
-  public static final String RANGED = "ranged:";
-
   private final IdempotencyKeys keys = new IdempotencyKeys();
   private final boolean idempotent;
   private final Watermark watermark;
@@ -124,7 +121,7 @@ public final class Calls {
             if (revision != null) {
               watermark.advanceTo(Revision.parse(revision));
             } else if (onlyReads) {
-              watermark.onAbsent(item.getString("key", ""), response.json());
+              watermark.onAbsent(response.json());
             }
           }
           return convert.apply(response);
@@ -166,7 +163,7 @@ public final class Calls {
   }
 
   public Call<Optional<KeyValue>> getFromFollower(String key) {
-    return new GetCall(key, watermark.minimumFor(key), watermark);
+    return new GetCall(key, watermark.minimum(), watermark);
   }
 
   /** A page or the count of a listing. */

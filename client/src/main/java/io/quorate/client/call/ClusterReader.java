@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the status and snapshots, from the leader if any node can reach it. Thread-safe. */
 public final class ClusterReader {
-  /** Makes a follower forward a request that it could serve itself. Release 1.0 ignores this. */
+  /** Makes a follower forward a request that it could serve itself. */
   private static final String FROM_LEADER = "?leader=true&timeout=1s";
 
   /** The first bytes of a snapshot in every format. */
@@ -120,9 +120,6 @@ public final class ClusterReader {
       }
       if (response.isProblem()) {
         reason = follower + " cannot get its leader's status: " + response.describe();
-      } else if (status.getString("role", "").equals("follower")) {
-        reason +=
-            "; use the leader's URL, because followers before release 1.1 do not forward this";
       }
     } catch (IOException failed) {
       // The search has already found why the leader is out of reach.

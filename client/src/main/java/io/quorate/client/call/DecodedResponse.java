@@ -18,9 +18,6 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   /** A proxy's statuses that every further attempt would get, too. */
   private static final Set<Integer> PROXY_REFUSALS = Set.of(400, 401, 403, 407, 413, 414, 431);
 
-  /** Precedes the value of {@code w}, which nodes that would ignore zones then refuse. */
-  public static final String ZONED = "zoned:";
-
   public int status() {
     return raw.status();
   }
@@ -32,7 +29,7 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
 
   /** The code of a node's error; null if there is none. */
   public @Nullable String code() {
-    return fromNode && status() != 200 ? ErrorCodes.of(json) : null;
+    return fromNode && status() != 200 ? json.getString("code") : null;
   }
 
   public boolean hasCode(String code) {
@@ -54,15 +51,6 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   }
 
   public String describe() {
-    String missingFeature = OlderNodes.describeMissingFeature(json);
-    if (missingFeature != null) {
-      return missingFeature;
-    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
-  }
-
-  /** Whether a release without zones has confirmed a retry, whose {@code w} it does not check. */
-  static boolean ignoresZones(Response response) {
-    return response.header("ignored-parameters").contains("zones");
   }
 }

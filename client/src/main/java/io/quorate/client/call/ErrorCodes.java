@@ -1,6 +1,5 @@
 package io.quorate.client.call;
 
-import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +27,6 @@ public final class ErrorCodes {
 
   /** The code of an error response; null if it has none. */
   public static @Nullable String of(Response response) {
-    return response.isProblem() ? of(response.json()) : null;
-  }
-
-  static @Nullable String of(JsonObject problem) {
-    String code = problem.getString("code");
-    return code != null ? code : OlderNodes.inferCode(problem);
+    return response.isProblem() ? response.json().getString("code") : null;
   }
 }

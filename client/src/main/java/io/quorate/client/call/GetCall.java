@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class GetCall implements Call<Optional<KeyValue>> {
   private static final String JSON = "application/json";
 
-  /** Gets the bare value unless it has an expiry. Release 1.0 sends JSON in any case. */
+  /** Gets the bare value unless it has an expiry. */
   private static final String JSON_IF_EXPIRING = JSON + ";if=expiring";
 
   private final String key;
@@ -78,7 +78,7 @@ final class GetCall implements Call<Optional<KeyValue>> {
       return null;
     }
     if (raw.status() == 404) {
-      watermark.onAbsent(key, response.json());
+      watermark.onAbsent(response.json());
       return Optional.empty();
     }
     return found(Results.entry(response.result()));

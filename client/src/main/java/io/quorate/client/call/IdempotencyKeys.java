@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Issues the values of {@code Idempotency-Key} for one client. Thread-safe.
  *
  * <p>A sequenced key has the client's ID, a slot that one open write holds, and a sequence number.
- * The cluster keeps one record per slot, however many writes use it. Clusters with older nodes take
- * only random keys, of which they keep a limited number.
+ * The cluster keeps one record per slot, however many writes use it. A cluster without slots takes
+ * only random keys, of which it keeps a limited number.
  */
 final class IdempotencyKeys {
   private static final int MAX_SLOTS = 65_536;

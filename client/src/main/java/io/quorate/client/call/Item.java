@@ -42,11 +42,6 @@ public record Item(
   private static final JsonFactory JSON = new WeakBuffersFactory();
   public static final String ANY = "*";
 
-  /**
-   * Precedes the value of {@code ttl}, which nodes that would ignore a grace period then refuse.
-   */
-  static final String GRACED = "graced:";
-
   /** A larger value costs more in Base64 than a request of its own. */
   private static final int MAX_LISTED_VALUE_BYTES = 2 << 10;
 
@@ -152,19 +147,19 @@ public record Item(
     if (!isWrite()) {
       throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
     }
-    // An earlier release would ignore if_value in a query, but refuses it in a batch.
+    // An expected value can be too long for a query.
     if (kind == Kind.ADD || expected != null) {
       return toRequest(List.of(this));
     }
     Request request = Request.ofKey(kind.name(), key).withBody(value);
-    if (!grace.isEmpty()) {
-      request = request.withParameter("ttl", GRACED + ttl).withParameter("grace", grace);
-    } else if (!ttl.isEmpty()) {
+    if (!ttl.isEmpty()) {
       request = request.withParameter("ttl", ttl);
     }
+    if (!grace.isEmpty()) {
+      request = request.withParameter("grace", grace);
+    }
     if (!lease.isEmpty()) {
-      // An earlier release would ignore the lease, but refuses this ttl.
-      request = request.withParameter("lease", lease).withParameter("ttl", "lease");
+      request = request.withParameter("lease", lease);
     }
     if (!match.isEmpty()) {
       request = request.withHeader("If-Match", match.equals(ANY) ? ANY : '"' + match + '"');

@@ -30,7 +30,7 @@ final class ListCall extends WriteCall<JsonObject> {
 
   @Override
   Request newRequest(Attempts attempts) {
-    // A proxy may not pass the route, and an earlier release behind it would not know it.
+    // A proxy may not pass the route.
     if (!isInDoubt() && !(attempts.mayUseLists() && attempts.isDirect())) {
       throw new RejectedException(409, "this node takes no lists of writes");
     }

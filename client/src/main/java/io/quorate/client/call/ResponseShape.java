@@ -64,9 +64,10 @@ public enum ResponseShape {
     // code distinguishes these from an absent key or write.
     return switch (this) {
       case WRITE, PREFIX_DELETE -> OUTCOMES.contains(json.getString("outcome", ""));
-      case VALUE -> response.status() != 404 || ErrorCodes.NO_SUCH_KEY.equals(ErrorCodes.of(json));
+      case VALUE ->
+          response.status() != 404 || ErrorCodes.NO_SUCH_KEY.equals(json.getString("code"));
       case WRITE_STATUS ->
-          response.status() != 404 || ErrorCodes.NO_SUCH_WRITE.equals(ErrorCodes.of(json));
+          response.status() != 404 || ErrorCodes.NO_SUCH_WRITE.equals(json.getString("code"));
       case BATCH_READ, KEY_PAGE, VALUE_PAGE, COUNT, WATCH_START, STATUS, STREAM -> true;
     };
   }

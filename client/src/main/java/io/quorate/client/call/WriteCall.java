@@ -144,7 +144,8 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
 
   /**
    * Rejects the write without a request unless the cluster has reported that it supports
-   * transactions. An older leader's refusal could be lost, and the doubt would rule out a fallback.
+   * transactions, which a leader of 1.6 does only once every member has responded. Its refusal
+   * could be lost, and the doubt would rule out a fallback.
    */
   WriteCall<T> onlyWithTransactions() {
     needsTransactions = true;
@@ -232,7 +233,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   public Request request(Attempts attempts) {
     checkSendable();
     if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
-      throw new RejectedException(409, OlderNodes.TRANSACTIONS_UNSUPPORTED);
+      throw new RejectedException(409, "the cluster takes no transactions yet; start all nodes");
     }
     Request plain = Access.get().applyQuorum(quorum, newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
@@ -256,9 +257,6 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     DecodedResponse response = shape.decode(raw);
     JsonObject json = response.json();
     if (response.fromNode() && response.status() == 200) {
-      if (DecodedResponse.ignoresZones(raw)) {
-        throw unknown(OlderNodes.ZONES_UNSUPPORTED);
-      }
       return result.apply(response);
     }
     boolean refused = response.fromNode() && json.getString("outcome", "").equals("not_applied");

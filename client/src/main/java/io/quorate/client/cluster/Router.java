@@ -176,12 +176,9 @@ public final class Router {
     return acceptsTransactions;
   }
 
-  /**
-   * Whether the cluster has reported that it accepts lists of writes, and sequences. An operator
-   * turns sequences off to keep a downgrade possible, which a list would end.
-   */
+  /** Whether the cluster has reported that it accepts lists of writes. */
   public boolean acceptsLists() {
-    return acceptsLists && acceptsSequences;
+    return acceptsLists;
   }
 
   /** The leader if the client can reach it, or else another node. */

@@ -4,7 +4,6 @@ import io.quorate.client.Event;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Revision;
 import io.quorate.client.call.ErrorCodes;
-import io.quorate.client.call.OlderNodes;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
@@ -29,9 +28,6 @@ public final class EventReader {
    * @param flowing false if the node ends the stream, or has newer writes that it cannot send yet
    */
   public record Step(List<Event> events, Revision position, boolean flowing) {}
-
-  /** A comment is a field without a name. */
-  private static final String COMMENT = "";
 
   private final BufferedReader lines;
 
@@ -67,8 +63,7 @@ public final class EventReader {
         if (!Results.isRevision(id)) {
           throw new IOException("the watch has a malformed event ID");
         }
-        String inferred = OlderNodes.inferCodeOfComment(fields.getOrDefault(COMMENT, ""));
-        boolean heldBack = ErrorCodes.HELD_BACK.equals(fields.getOrDefault("code", inferred));
+        boolean heldBack = ErrorCodes.HELD_BACK.equals(fields.get("code"));
         return new Step(List.of(), Revision.parse(id), !heldBack && !name.equals("cut"));
       }
     }

@@ -67,15 +67,12 @@ final class LeaderPositions {
       return null;
     }
     JsonObject status = response.result();
-    long epoch = status.getLong("epoch", 0);
-    long lastVersion = status.getLong("last_version", 0);
-    if (status.getString("role", "").equals("leader")) {
-      if (status.getBoolean("serving", true)) {
-        return new Position(epoch, status.getString("incarnation", ""), lastVersion, nanos);
-      }
-    } else if (status.has("leader") && !status.has("sequenced_writes")) {
-      // A follower of release 1.0 does not forward the request. Its own view is all there is.
-      return new Position(epoch, "", lastVersion, nanos);
+    if (status.getString("role", "").equals("leader") && status.getBoolean("serving", true)) {
+      return new Position(
+          status.getLong("epoch", 0),
+          status.getString("incarnation", ""),
+          status.getLong("last_version", 0),
+          nanos);
     }
     attempt.abandonNode();
     return null;

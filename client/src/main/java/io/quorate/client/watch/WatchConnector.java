@@ -50,7 +50,7 @@ final class WatchConnector {
     this.placement = new WatchPlacement(caller, timeout);
   }
 
-  /** Whether the last list of filters was refused as such: by release 1.0, or by a proxy. */
+  /** Whether the last list of filters was refused as such, as by a proxy. */
   boolean listsRefused() {
     return listsRefused;
   }

@@ -36,11 +36,7 @@ final class FreshnessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "': nothing new', true",
-    "': held back by 1.3, 1 of 2 followers', false",
-    "'event: cut', false"
-  })
+  @CsvSource({"': nothing new', true", "'code: held_back', false", "'event: cut', false"})
   void onlyAPlainHeartbeatIsASign(String line, boolean flowing) throws IOException {
     byte[] text = (line + "\nid: 1.2\n\n").getBytes(StandardCharsets.UTF_8);
     assertThat(new EventReader(new ByteArrayInputStream(text)).next().flowing()).isEqualTo(flowing);
