@@ -59,8 +59,12 @@ final class TargetCommand extends LoadCommand {
   @Override
   protected int call(Terminal terminal) throws CommandException {
     Map<String, String> variables = terminal.variables();
-    var project =
-        new ComposeProject(given, ComposeProgram.installed(variables), variables, SourceCheck.NONE);
+    ComposeProgram compose = ComposeProgram.installed(variables);
+    if (compose == null) {
+      throw CommandException.badUsage(
+          "found no Docker Compose; install it, or write the target file by hand (see docs/learn/target.md)");
+    }
+    var project = ComposeProject.read(given, compose, variables, SourceCheck.NONE);
     Path directory =
         out != null
             ? out

@@ -1,5 +1,7 @@
 package io.quorate.loadgen;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.checker.compose.ComposeProject;
@@ -9,8 +11,7 @@ import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
-import io.quorate.loadgen.client.StopSignal;
-import java.io.ByteArrayOutputStream;
+import io.quorate.command.process.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code quorate target} on a machine without Docker. Only ports of the test's own are probed. */
+/** {@code quorate target}, with a script in place of Compose. Only ports of the test's own are probed. */
 final class ComposeTargetTest {
   private static final String COMPOSE =
       """
@@ -55,11 +56,23 @@ final class ComposeTargetTest {
           image: redis
       """;
 
+  /** Prints the file of {@code docker compose -f FILE config} as it is. */
+  private static final String PRINT_FILE = "/bin/cat \"$3\"";
+
   private final Path directory;
+  private final Path programs;
   private String printed = "";
 
-  ComposeTargetTest(@TempDir Path directory) {
+  ComposeTargetTest(@TempDir Path directory, @TempDir Path programs) throws IOException {
     this.directory = directory;
+    this.programs = programs;
+    installCompose(PRINT_FILE);
+  }
+
+  private void installCompose(String config) throws IOException {
+    Path docker = programs.resolve("docker");
+    Files.writeString(docker, "#!/bin/sh\n[ \"$2\" != version ] || exit 0\n" + config + "\n");
+    Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
   }
 
   private TargetDraft draft(String compose) throws IOException, CommandException {
@@ -70,18 +83,33 @@ final class ComposeTargetTest {
   private TargetDraft draft() throws CommandException, IOException {
     TargetDraft draft =
         TargetDraft.inPlace(
-            new ComposeProject(directory, null, Map.of(), SourceCheck.NONE), directory, "");
+            ComposeProject.preview(directory, Map.of(), SourceCheck.NONE), directory, "");
     draft.complete(null);
     return draft;
   }
 
-  private int run(String... flags) {
-    List<String> arguments = new ArrayList<>(List.of("target", directory.toString()));
-    arguments.addAll(List.of(flags));
-    var out = new ByteArrayOutputStream();
-    int status = Commands.run(arguments, Map.of(), out, out, new StopSignal(), List.of());
-    printed = out.toString(StandardCharsets.UTF_8);
-    return status;
+  /** Runs the command in a process of its own, because Java finds programs only on its own PATH. */
+  private int run(String... flags) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-XX:TieredStopAtLevel=1");
+    command.addAll(List.of(Main.class.getName(), "target", directory.toString()));
+    command.addAll(List.of(flags));
+    Map<String, String> variables =
+        Map.of("PATH", programs.toString(), "CLASSPATH", System.getProperty("java.class.path"));
+    Process process = Launcher.builder(command, variables).redirectErrorStream(true).start();
+    printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return process.waitFor();
+  }
+
+  private void assertRefused(String message) {
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(this::draft)
+        .satisfies(
+            refusal -> {
+              assertThat(refusal.status()).isEqualTo(ExitStatus.BAD_USAGE);
+              assertThat(refusal.line()).contains(message).hasLineCount(1);
+            });
   }
 
   @ParameterizedTest
@@ -214,9 +242,24 @@ final class ComposeTargetTest {
       })
   void unusableFileGetsOneLine(String compose, String message) throws IOException {
     Files.writeString(directory.resolve("compose.yaml"), compose);
+    assertRefused(message);
+  }
+
+  @Test
+  void fileThatComposeRejectsGetsItsErrorAndNoTargetFile() throws Exception {
+    Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
+    installCompose("echo 'unknown key portz' >&2; exit 1");
     assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
-    assertThat(printed).contains(message).hasLineCount(1);
+    assertThat(printed).contains("Compose rejects the file", "unknown key portz");
     assertThat(directory.resolve(TargetDraft.TARGET)).doesNotExist();
+  }
+
+  @Test
+  void missingComposeIsNamed() throws Exception {
+    Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
+    Files.delete(programs.resolve("docker"));
+    assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
+    assertThat(printed).contains("found no Docker Compose").hasLineCount(1);
   }
 
   @Tag("slow")
@@ -259,11 +302,9 @@ final class ComposeTargetTest {
         IntStream.range(0, 300)
             .mapToObj(at -> "f" + at + ": {}")
             .collect(Collectors.joining(", ", "services: {", "}")));
-    assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
-    assertThat(printed).contains("has 300 services").hasLineCount(1);
+    assertRefused("has 300 services");
     Files.writeString(directory.resolve(".env"), "A=x\n" + "A=$A$A\n".repeat(60));
-    assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
-    assertThat(printed).contains("${A} expands").hasLineCount(1);
+    assertRefused("${A} expands");
   }
 
   @Test
@@ -328,7 +369,7 @@ final class ComposeTargetTest {
                 "quorum.command = NEED={w+1} ./restart"));
     TargetDraft draft =
         TargetDraft.ofCopy(
-            new ComposeProject(directory, null, Map.of(), SourceCheck.NONE),
+            ComposeProject.preview(directory, Map.of(), SourceCheck.NONE),
             List.of("compose"),
             new Corrections(own));
     draft.complete(null);

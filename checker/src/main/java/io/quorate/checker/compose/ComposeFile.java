@@ -43,7 +43,6 @@ final class ComposeFile {
   private final Variables variables;
 
   private final SourceCheck check;
-  private final boolean ignoresMergeTags;
 
   /** The services whose variables or labels are in a refused file, which was not read. */
   final Map<String, CommandException> refusals = new LinkedHashMap<>();
@@ -56,14 +55,11 @@ final class ComposeFile {
 
   /**
    * @param file the main file, which messages name and relative paths start from
-   * @param ignoresMergeTags whether Compose will apply {@code !reset} and {@code !override}, which
-   *     this class cannot
    */
-  ComposeFile(Path file, Variables variables, SourceCheck check, boolean ignoresMergeTags) {
+  ComposeFile(Path file, Variables variables, SourceCheck check) {
     this.file = file;
     this.variables = variables;
     this.check = check;
-    this.ignoresMergeTags = ignoresMergeTags;
   }
 
   void add(Path source) throws CommandException, IOException {
@@ -95,9 +91,7 @@ final class ComposeFile {
   private List<Map<?, ?>> read(String origin, Path source) throws CommandException, IOException {
     check.checkPath(source);
     String yaml = SettingsFile.text(origin, source, "Compose file");
-    return ignoresMergeTags
-        ? ComposeYaml.parseWithMergeTags(source, yaml, check)
-        : ComposeYaml.parse(source, yaml, check);
+    return ComposeYaml.parseWithMergeTags(source, yaml, check);
   }
 
   /** Adds a definition to a service, after those that it extends. */

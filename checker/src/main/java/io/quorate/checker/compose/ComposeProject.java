@@ -17,7 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A store's Compose files, chosen and merged as Compose does it. */
+/**
+ * A store's Compose files, as {@code docker compose config} merges them.
+ *
+ * <p>{@link ComposeFile} reads them first. Compose would open any file or URL that a student names,
+ * and expand aliases and variables without a limit.
+ */
 public final class ComposeProject {
   /** In the order in which Compose looks for them. */
   private static final List<String> NAMES =
@@ -29,46 +34,35 @@ public final class ComposeProject {
   final List<String> program;
   final List<Service> services;
 
-  /** Which parser has read the files, for people. */
-  final String origin;
-
-  private final ComposeProgram.@Nullable Result config;
-
-  /** Says that Compose is too old for the files, if that is why it has rejected them. */
-  private final @Nullable String tooOld;
+  /** What Compose has printed. Empty in a preview. */
+  private final Map<?, ?> config;
 
   private final Path dotEnv;
   private final Map<String, String> environment;
   private final SourceCheck check;
-  private final boolean hasCompose;
   private final Map<String, CommandException> refusals;
 
-  /** Reads a file, or the files that Compose would use in a directory. */
-  public ComposeProject(
-      Path given,
-      @Nullable ComposeProgram compose,
-      Map<String, String> environment,
-      SourceCheck check)
+  /** Has Compose read a file, or the files that it would use in a directory. */
+  public static ComposeProject read(
+      Path given, ComposeProgram compose, Map<String, String> environment, SourceCheck check)
       throws CommandException {
-    this(given, compose, compose != null, environment, check);
+    return new ComposeProject(given, compose, environment, check);
   }
 
-  /** Reads the files without running Compose, but accepts all that Compose will merge later. */
-  static ComposeProject preview(Path given, Map<String, String> environment, SourceCheck check)
+  /** Approximates the services without running Compose, to tell a store from other projects. */
+  public static ComposeProject preview(Path given, Map<String, String> environment, SourceCheck check)
       throws CommandException {
-    return new ComposeProject(given, null, true, environment, check);
+    return new ComposeProject(given, null, environment, check);
   }
 
   private ComposeProject(
       Path given,
       @Nullable ComposeProgram compose,
-      boolean hasCompose,
       Map<String, String> environment,
       SourceCheck check)
       throws CommandException {
     this.environment = environment;
     this.check = check;
-    this.hasCompose = hasCompose;
     dotEnv = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
     program = compose == null ? ComposeProgram.PLUGIN : compose.words();
     try {
@@ -77,38 +71,25 @@ public final class ComposeProject {
       files = locate(given, variables.values());
       Path main = files.get(0);
       check.checkPath(main.resolveSibling(".env"));
-      // Our own parser goes first, because it refuses what would keep Compose busy for minutes.
-      ComposeFile file = read(variables);
+      ComposeFile file = parse(variables);
       refusals = file.refusals;
       List<Service> unmerged = file.services();
       if (!refusals.isEmpty()) {
         checkFilesOf(likelyNodes(unmerged));
       }
-      config = compose == null ? null : config(compose);
-      tooOld =
-          compose == null || config == null || config.succeeded()
-              ? null
-              : ComposeAge.explain(compose, files, config.output()).orElse(null);
-      String name = String.join(" ", program);
-      if (config != null && config.succeeded()) {
-        file = new ComposeFile(main, variables, SourceCheck.NONE, false);
-        file.add(main, ComposeYaml.parse(main, config.output(), check).get(0));
-        services = file.services();
-        origin = "From " + main.getFileName() + ", as " + name + " config reads it.";
-      } else {
+      if (compose == null) {
+        config = Map.of();
         services = unmerged;
-        String cause =
-            config == null
-                ? "Found no Docker Compose"
-                : TargetDraft.CHECK
-                    + Objects.requireNonNullElse(tooOld, name + " config fails; run it to see why");
-        origin = cause + ". Quorate has read " + main.getFileName() + " itself.";
+      } else {
+        config = ComposeYaml.parse(main, merge(compose), check).get(0);
+        file = new ComposeFile(main, variables, SourceCheck.NONE);
+        file.add(main, config);
+        services = file.services();
       }
     } catch (IllegalArgumentException | IOException impossible) {
       throw CommandException.badUsage(given + ": " + impossible.getMessage());
     }
     if (services.isEmpty()) {
-      checkComposeIsNewEnough();
       throw CommandException.badUsage(
           files.get(0)
               + ": has no services; name the store's Compose file, or set COMPOSE_PROFILES");
@@ -120,8 +101,8 @@ public final class ComposeProject {
     return shell.over(shell.read(dotEnv));
   }
 
-  private ComposeFile read(Variables variables) throws CommandException, IOException {
-    ComposeFile file = new ComposeFile(files.get(0), variables, check, hasCompose);
+  private ComposeFile parse(Variables variables) throws CommandException, IOException {
+    ComposeFile file = new ComposeFile(files.get(0), variables, check);
     for (Path each : files) {
       file.add(each);
     }
@@ -131,7 +112,7 @@ public final class ComposeProject {
   /** The services as our own parser reads them if the shell has this variable. */
   List<Service> servicesWith(String name, String value) throws CommandException {
     try {
-      return read(withDotEnv(new Variables(Map.of(name, value)).over(environment).values()))
+      return parse(withDotEnv(new Variables(Map.of(name, value)).over(environment).values()))
           .services();
     } catch (IllegalArgumentException | IOException impossible) {
       throw CommandException.badUsage(files.get(0) + ": " + impossible.getMessage());
@@ -144,6 +125,18 @@ public final class ComposeProject {
     } catch (CommandException noRoles) {
       return all.stream().map(Service::name).toList();
     }
+  }
+
+  private String merge(ComposeProgram compose) throws CommandException, IOException {
+    ComposeProgram.Result result = config(compose);
+    if (result.succeeded()) {
+      return result.output();
+    }
+    String cause =
+        ComposeAge.explain(compose, files, result.output())
+            .map(tooOld -> tooOld + ". That is no fault of the store")
+            .orElse("Compose rejects the file; correct it");
+    throw CommandException.badUsage(cause + "\n" + result.output());
   }
 
   /** Has Compose merge the files, with a last one that keeps it from opening what was refused. */
@@ -206,21 +199,9 @@ public final class ComposeProject {
     return Stream.concat(Stream.of(main), override).toList();
   }
 
-  private void checkComposeIsNewEnough() throws CommandException {
-    if (tooOld != null) {
-      throw CommandException.badUsage(
-          tooOld + ". That is no fault of the store\n" + Objects.requireNonNull(config).output());
-    }
-  }
-
   /** What Compose makes of the files, without the services of inactive profiles. */
-  public ObjectNode merged() throws CommandException {
-    checkComposeIsNewEnough();
-    if (!Objects.requireNonNull(config).succeeded()) {
-      throw CommandException.badUsage("Compose rejects the file; correct it\n" + config.output());
-    }
-    ObjectNode merged =
-        Json.MAPPER.valueToTree(ComposeYaml.parse(files.get(0), config.output(), check).get(0));
+  public ObjectNode merged() {
+    ObjectNode merged = Json.MAPPER.valueToTree(config);
     merged.withObjectProperty("services").retain(services.stream().map(Service::name).toList());
     return merged;
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Compose's substitution of variables, for a machine without Docker. */
+/** Compose's substitution of variables, with limits on their length that Compose lacks. */
 record Variables(Map<String, String> values) {
   private static final int MAX_LENGTH = 64 << 10;
   private static final int MAX_LINE = 16 << 10;

@@ -67,7 +67,7 @@ public final class Deployment implements AutoCloseable {
     // Compose cannot derive a project's name from a folder without Latin letters or digits.
     ComposeProgram named = program.with("-p", store.project());
     var project =
-        new ComposeProject(
+        ComposeProject.read(
             store.composeSource().orElse(directory),
             named,
             variables,

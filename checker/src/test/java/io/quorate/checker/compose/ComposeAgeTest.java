@@ -28,7 +28,7 @@ final class ComposeAgeTest {
     Map<String, String> variables = Map.of("V", version, "ERROR", error);
     var compose = new ComposeProgram(List.of("sh", "-c", SCRIPT, "compose"), variables);
     return assertThatThrownBy(
-        () -> new ComposeProject(directory, compose, variables, SourceCheck.NONE).merged());
+        () -> ComposeProject.read(directory, compose, variables, SourceCheck.NONE));
   }
 
   @ParameterizedTest

@@ -59,7 +59,7 @@ final class ComposeSyntaxTest {
     Files.writeString(
         directory.resolve(FILE),
         "services: {a: {environment: [A=1, B=1]}}\n---\nservices: {a: {environment: [B=2]}}\n---\n");
-    var project = new ComposeProject(directory, null, Map.of(), SourceCheck.NONE);
+    var project = ComposeProject.preview(directory, Map.of(), SourceCheck.NONE);
     assertThat(project.services.get(0).environment()).isEqualTo(Map.of("A", "1", "B", "2"));
   }
 

@@ -38,7 +38,7 @@ final class CorrectionsTest {
   private TargetDraft draft(String lines) throws Exception {
     Files.writeString(directory.resolve("compose.yml"), COMPOSE);
     Path own = Files.writeString(directory.resolve(TargetDraft.TARGET), lines);
-    var project = new ComposeProject(directory, null, Map.of(), SourceCheck.NONE);
+    var project = ComposeProject.preview(directory, Map.of(), SourceCheck.NONE);
     TargetDraft draft = TargetDraft.ofCopy(project, List.of("compose"), new Corrections(own));
     draft.complete(null);
     assertThat(
