@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.cli.importer.TextInput;
+import io.quorate.command.TextInput;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;

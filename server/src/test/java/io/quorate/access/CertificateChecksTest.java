@@ -125,6 +125,16 @@ final class CertificateChecksTest {
     assertThat(FileText.read("AUTH_FILE", file).lines()).hasSize(2).endsWith("shop");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32LE"})
+  void fileWithOnlyAByteOrderMarkIsEmpty(Charset encoding, @TempDir Path directory)
+      throws Exception {
+    Path file = Files.writeString(directory.resolve("clients"), "\ufeff", encoding);
+    assertThat(FileText.read("AUTH_FILE", file)).isEmpty();
+    FileText.appendLine(file, "shop");
+    assertThat(FileText.read("AUTH_FILE", file)).isEqualTo("shop\n");
+  }
+
   @Test
   void refusedCertificateIsATlsFailureAndSilenceIsNot() {
     assertThat(TlsFailure.describe(new DecoderException(new SSLException("unknown CA"))))

@@ -1,7 +1,7 @@
 package io.quorate.checker.external;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.credentials.FileText;
+import io.quorate.command.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingsFile {
   private static final int MAX_BYTES = 64 << 10;
+  private static final String UNDECODABLE = "\ufffd";
   private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*[=:]\\s*(.*)");
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*')|(?:^|\\s)#.*");
@@ -48,6 +49,10 @@ public final class SettingsFile {
       String text = QUOTED_OR_COMMENT.matcher(raw).replaceAll("$1").strip();
       if (text.isEmpty()) {
         continue;
+      }
+      if (text.contains(UNDECODABLE)) {
+        throw CommandException.badUsage(
+            file + ":" + number + ": the line is not valid Unicode; save the file as UTF-8");
       }
       Matcher line = LINE.matcher(text);
       if (!line.matches()) {
@@ -75,7 +80,7 @@ public final class SettingsFile {
   }
 
   /**
-   * Reads a small file in any encoding that editors use.
+   * Reads a small text file.
    *
    * @param origin the flag or the file that names it, for messages
    * @param kind what it is, for messages
@@ -86,22 +91,10 @@ public final class SettingsFile {
       if (bytes.length > MAX_BYTES) {
         throw CommandException.flag(origin, file.toString(), "a " + kind + " of at most 64 KiB");
       }
-      return decode(bytes).replaceFirst("^\\uFEFF", "");
+      return TextInput.decode(bytes);
     } catch (IOException unreadable) {
       throw CommandException.flag(
           origin, file.toString(), "a file that exists and can be read (see docs/learn/target.md)");
-    }
-  }
-
-  private static String decode(byte[] bytes) {
-    Charset encoding = FileText.encoding(bytes);
-    if (!encoding.equals(StandardCharsets.UTF_8)) {
-      return new String(bytes, encoding);
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException notUtf8) {
-      return new String(bytes, Charset.forName("windows-1252"));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.checker.external;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,8 +40,16 @@ final class TargetFileTest {
     return new TargetFile(Files.writeString(path, text, charset));
   }
 
+  @Test
+  void legacyEncodingIsRefusedAtItsLineExceptInAComment() throws Exception {
+    Charset legacy = Charset.forName("windows-1252");
+    assertThat(read("# café\n" + FILE, legacy).topology()).isEqualTo(Topology.uniform(3, 0.1, 1));
+    assertThatThrownBy(() -> read(FILE.replace('"', '”'), legacy))
+        .hasMessageContainingAll(":4:", "save the file as UTF-8");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void readsFilesAsPeopleSaveThem(String charset) throws Exception {
     for (String text :
         List.of(

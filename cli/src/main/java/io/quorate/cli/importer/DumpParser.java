@@ -1,5 +1,6 @@
 package io.quorate.cli.importer;
 
+import io.quorate.command.TextInput;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;

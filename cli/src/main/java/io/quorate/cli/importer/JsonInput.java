@@ -1,5 +1,6 @@
 package io.quorate.cli.importer;
 
+import io.quorate.command.TextInput;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;

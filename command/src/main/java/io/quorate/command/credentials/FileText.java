@@ -1,5 +1,6 @@
 package io.quorate.command.credentials;
 
+import io.quorate.command.TextInput;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 public final class FileText {
 
   private static final int MAX_BYTES = 1 << 20;
-  private static final char BYTE_ORDER_MARK = '\ufeff';
 
   private FileText() {}
 
@@ -28,9 +28,7 @@ public final class FileText {
         throw new UnusableFileException(
             variable + ": " + file + " has more than " + MAX_BYTES + " bytes, which is the limit");
       }
-      byte[] bytes = Files.readAllBytes(file);
-      String text = new String(bytes, encoding(bytes));
-      return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+      return TextInput.decode(Files.readAllBytes(file));
     } catch (NoSuchFileException missing) {
       throw new UnusableFileException(variable + ": there is no file " + file);
     } catch (AccessDeniedException denied) {
@@ -47,24 +45,13 @@ public final class FileText {
    */
   public static void appendLine(Path file, String line) throws IOException {
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    Charset encoding = encoding(bytes);
-    String before = new String(bytes, encoding);
+    String before = TextInput.decode(bytes);
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
         file,
         separator + line + "\n",
-        encoding,
+        TextInput.charsetOf(bytes),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
-  }
-
-  /** Keys, certificates and tokens are ASCII; the first two bytes therefore reveal UTF-16. */
-  public static Charset encoding(byte[] bytes) {
-    if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    return bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)
-        ? StandardCharsets.UTF_16LE
-        : StandardCharsets.UTF_8;
   }
 }
