@@ -1,5 +1,6 @@
 package io.quorate.access;
 
+import java.security.cert.X509Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,6 +88,15 @@ final class PemTest {
     assertThat(pair.key()).isEqualTo(node.getKeyPair().getPrivate());
     assertThat(pair.chain().get(0)).isEqualTo(node.getCertificate());
     assertThat(pair.chain()).hasSize(2);
+  }
+
+  @Test
+  void certificatesAreReadUnderEachLabelOfOpenSsl() throws Exception {
+    X509Certificate certificate = new TestAuthority("ca").certificate("n").getCertificate();
+    byte[] bytes = certificate.getEncoded();
+    String text =
+        pem("CERTIFICATE", bytes) + pem("X509 CERTIFICATE", bytes) + pem("TRUSTED CERTIFICATE", bytes);
+    assertThat(CertifiedKey.certificates("C", text)).hasSize(3).containsOnly(certificate);
   }
 
   @Test

@@ -5,7 +5,6 @@ import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
@@ -65,21 +64,16 @@ public final class Pem {
     return bytes;
   }
 
-  /** All certificates, in file order; may be empty. */
+  /**
+   * All certificates, in file order; may be empty. The factory gets one block at a time, because it
+   * fails on a private key in the same file.
+   */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();
-    List<MatchResult> blocks = blocks(text, "CERTIFICATE");
-    if (blocks.isEmpty()) {
-      blocks = blocks(text, "(X509|TRUSTED) CERTIFICATE"); // other labels of OpenSSL
-    }
-    for (MatchResult block : blocks) {
-      if (factory.generateCertificate(new ByteArrayInputStream(bytes(block)))
-          instanceof X509Certificate certificate) {
-        certificates.add(certificate);
-      } else {
-        throw new CertificateException("not an X.509 certificate");
-      }
+    for (MatchResult block : blocks(text, "(X509 |TRUSTED )?CERTIFICATE")) {
+      certificates.add(
+          (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(block))));
     }
     return certificates;
   }
