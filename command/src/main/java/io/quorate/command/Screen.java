@@ -30,18 +30,14 @@ public record Screen(int rows, int columns) {
     }
   }
 
-  /** From the variables LINES and COLUMNS, which few shells export, or else from {@code stty}. */
+  /** The size that {@code stty} reports. A terminal that reports none counts as 80 by 24. */
   public static Screen measure() {
     String[] size = fromStty().split(" ", -1);
-    return new Screen(
-        length("LINES", size[0], DEFAULT_ROWS),
-        length("COLUMNS", size[size.length - 1], DEFAULT_COLUMNS));
+    return new Screen(length(size[0], DEFAULT_ROWS), length(size[size.length - 1], DEFAULT_COLUMNS));
   }
 
-  private static int length(String variable, String measured, int fallback) {
-    String exported = System.getenv(variable);
-    String text = exported != null && LENGTH.matcher(exported).matches() ? exported : measured;
-    return LENGTH.matcher(text).matches() ? Integer.parseInt(text) : fallback;
+  private static int length(String measured, int fallback) {
+    return LENGTH.matcher(measured).matches() ? Integer.parseInt(measured) : fallback;
   }
 
   /** The rows and the columns. Empty if there is no stty, or standard input is no terminal. */
