@@ -18,10 +18,10 @@ import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Tool;
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.LoadCommand;
 import io.quorate.loadgen.client.HttpClient;
@@ -335,7 +335,7 @@ final class BenchCommand extends LoadCommand {
   /** Runs first, so that no time is spent on results that cannot be written. */
   private static void createDirectory(Path directory) throws CommandException {
     try {
-      AtomicFile.createDirectories(directory);
+      SavedFile.createDirectories(directory);
     } catch (IOException failed) {
       throw CommandException.badUsage(
           "--out: cannot create the directory " + directory + ": " + failed);
@@ -344,7 +344,7 @@ final class BenchCommand extends LoadCommand {
 
   static void write(Path file, String text) throws CommandException {
     try {
-      AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+      SavedFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException failed) {
       throw CommandException.failed("cannot write " + file + ": " + failed);
     }

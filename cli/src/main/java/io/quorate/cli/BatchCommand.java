@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
-import io.quorate.command.TextInput;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
+import io.quorate.command.TextInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -33,7 +33,8 @@ public record Screen(int rows, int columns) {
   /** The size that {@code stty} reports. A terminal that reports none counts as 80 by 24. */
   public static Screen measure() {
     String[] size = fromStty().split(" ", -1);
-    return new Screen(length(size[0], DEFAULT_ROWS), length(size[size.length - 1], DEFAULT_COLUMNS));
+    return new Screen(
+        length(size[0], DEFAULT_ROWS), length(size[size.length - 1], DEFAULT_COLUMNS));
   }
 
   private static int length(String measured, int fallback) {

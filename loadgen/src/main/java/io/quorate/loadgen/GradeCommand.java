@@ -1,6 +1,5 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.report.Report;
 import io.quorate.charts.report.VerdictTable;
@@ -10,6 +9,7 @@ import io.quorate.checker.grade.DockerVariables;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
+import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.sweep.SweepRun;
@@ -99,7 +99,7 @@ final class GradeCommand extends LoadCommand {
     List<Submission> stores = Roster.submissions(List.copyOf(folders), results);
     var grader = new Grader(compose(terminal), trust, each, excused, context(), terminal.program());
     context().stop().allowCleanUp(CLEAN_UP);
-    AtomicFile.createDirectories(results);
+    SavedFile.createDirectories(results);
     try (var lock =
         FileChannel.open(
             results.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

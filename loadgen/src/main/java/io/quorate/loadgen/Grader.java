@@ -1,7 +1,6 @@
 package io.quorate.loadgen;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
@@ -19,6 +18,7 @@ import io.quorate.checker.grade.StoreLog;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
+import io.quorate.command.SavedFile;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
@@ -114,7 +114,7 @@ record Grader(
     json.withObjectProperty("audit")
         .withArrayProperty("notes")
         .add("The grading was " + overLimit() + ". The finished verdicts are kept.");
-    AtomicFile.write(file, json.toString());
+    SavedFile.write(file, json.toString());
     print(overLimit());
   }
 
@@ -193,7 +193,7 @@ record Grader(
         .put("store", store.name())
         .<ObjectNode>set("advisory", Json.MAPPER.valueToTree(advisory.questions()))
         .set("advisory_findings", Json.MAPPER.valueToTree(advisory.findings()));
-    AtomicFile.write(file, json.toString());
+    SavedFile.write(file, json.toString());
     Sweep sweep = CompareCommand.read(file);
     Report.write(sweep, store.results());
     return sweep;

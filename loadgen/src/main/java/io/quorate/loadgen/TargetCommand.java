@@ -1,6 +1,5 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.SourceCheck;
@@ -10,6 +9,7 @@ import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.RouteFinder;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
@@ -89,8 +89,8 @@ final class TargetCommand extends LoadCommand {
       if (context().stop().isRequested()) {
         throw CommandException.failed(StopSignal.STOPPED);
       }
-      AtomicFile.write(override, draft.overrideText());
-      AtomicFile.write(target, draft.targetText());
+      SavedFile.write(override, draft.overrideText());
+      SavedFile.write(target, draft.targetText());
       PrintStream stdout = context().out();
       draft.comments().forEach(stdout::println);
       stdout.println("\nWrote " + target + " and " + override + ".");

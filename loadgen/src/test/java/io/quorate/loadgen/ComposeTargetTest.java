@@ -1,8 +1,7 @@
 package io.quorate.loadgen;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.SourceCheck;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code quorate target}, with a script in place of Compose. Only ports of the test's own are probed. */
+/**
+ * {@code quorate target}, with a script in place of Compose. Only ports of the test's own are
+ * probed.
+ */
 final class ComposeTargetTest {
   private static final String COMPOSE =
       """

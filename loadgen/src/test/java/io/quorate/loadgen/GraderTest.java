@@ -3,13 +3,13 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.json.Json;
 import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.grade.Submission;
+import io.quorate.command.SavedFile;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class GraderTest {
       })
   void storeGetsARowWhateverComposePrints(String script, @TempDir Path directory) throws Exception {
     Path folder = directory.toRealPath().resolve("Ann Lee");
-    AtomicFile.write(folder.resolve("compose.yml"), "services:\r\n  leader: {}\r\n");
+    SavedFile.write(folder.resolve("compose.yml"), "services:\r\n  leader: {}\r\n");
     var store = new Submission("<script>", folder, folder.resolveSibling("results"));
     var compose = new ComposeProgram(List.of("sh", "-c", script), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
@@ -50,7 +50,7 @@ final class GraderTest {
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
     var compose = new ComposeProgram(List.of("false"), Map.of());
     try (var lab = new LabStore(LabStore.Switch.CORRECT, 1)) {
-      AtomicFile.write(store.folder().resolve("quorate.target"), lab.targetFile());
+      SavedFile.write(store.folder().resolve("quorate.target"), lab.targetFile());
       new Grader(
               compose, true, Duration.ofMinutes(5), Advisory.parse(List.of()), context, "quorate")
           .grade(store);
@@ -88,7 +88,7 @@ final class GraderTest {
 
   private static void gradeUntilRestartHangs(
       Submission store, LabStore lab, String script, Duration limit) throws Exception {
-    AtomicFile.write(
+    SavedFile.write(
         store.folder().resolve("quorate.target"),
         lab.targetFile().replace("quorum.request", "#").replace("2s", "100ms")
             + "quorum.command = "
@@ -128,7 +128,7 @@ final class GraderTest {
     new Submission("killed", folder, results.resolve("killed")).clearResults();
     FailureReport.write(
         results.resolve("foreign"), "foreign", "not graded here", FailureReport.Context.NONE);
-    AtomicFile.write(results.resolve(VerdictTable.CSV), "");
+    SavedFile.write(results.resolve(VerdictTable.CSV), "");
     assertThat(ResultFolders.graded(results).values())
         .map(row -> row.name() + " " + row.summary())
         .containsExactly("ann.lee none: does not build", "bob none: does not build");
@@ -146,7 +146,7 @@ final class GraderTest {
   void correctedFolderReplacesItsRow(@TempDir Path top) throws Exception {
     Path results = top.resolve("grades");
     for (String lab : List.of("ann/web", "ann/kv", "bob/web", "bob/kv")) {
-      AtomicFile.write(top.resolve(lab).resolve("compose.yml"), "");
+      SavedFile.write(top.resolve(lab).resolve("compose.yml"), "");
     }
     for (Submission store :
         Roster.submissions(List.of(top.resolve("ann"), top.resolve("bob")), results)) {
@@ -170,7 +170,7 @@ final class GraderTest {
   void failureReportHasNoPathOfTheTeacher(String yaml, @TempDir Path directory) throws Exception {
     Path top = directory.toRealPath();
     var store = new Submission("ann", top.resolve("lab4"), top.resolve("results"));
-    AtomicFile.write(store.folder().resolve("compose.yml"), yaml);
+    SavedFile.write(store.folder().resolve("compose.yml"), yaml);
     var compose = new ComposeProgram(List.of("sh", "-c", "echo \"$*\"; exit 1"), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
     new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, "quorate")

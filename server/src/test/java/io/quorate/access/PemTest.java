@@ -1,6 +1,5 @@
 package io.quorate.access;
 
-import java.security.cert.X509Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +95,9 @@ final class PemTest {
     X509Certificate certificate = new TestAuthority("ca").certificate("n").getCertificate();
     byte[] bytes = certificate.getEncoded();
     String text =
-        pem("CERTIFICATE", bytes) + pem("X509 CERTIFICATE", bytes) + pem("TRUSTED CERTIFICATE", bytes);
+        pem("CERTIFICATE", bytes)
+            + pem("X509 CERTIFICATE", bytes)
+            + pem("TRUSTED CERTIFICATE", bytes);
     assertThat(CertifiedKey.certificates("C", text)).hasSize(3).containsOnly(certificate);
   }
 

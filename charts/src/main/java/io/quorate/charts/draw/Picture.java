@@ -1,6 +1,6 @@
 package io.quorate.charts.draw;
 
-import io.quorate.charts.AtomicFile;
+import io.quorate.command.SavedFile;
 import java.awt.Font;
 import java.awt.Graphics2D;
 import java.awt.Paint;
@@ -54,8 +54,8 @@ public record Picture(
 
   /** Writes {@code name.svg} and {@code name.png}, each completely or not at all. */
   public void write(Path directory) throws IOException {
-    AtomicFile.write(directory.resolve(name + ".svg"), svg());
-    AtomicFile.write(directory.resolve(name + ".png"), png());
+    SavedFile.write(directory.resolve(name + ".svg"), svg());
+    SavedFile.write(directory.resolve(name + ".png"), png());
   }
 
   /** The SVG with its caption, and with light and dark colours. */

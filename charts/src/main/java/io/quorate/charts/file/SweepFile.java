@@ -1,7 +1,7 @@
 package io.quorate.charts.file;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
+import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,7 +19,7 @@ public final class SweepFile {
    * @throws IllegalArgumentException when a number is negative or not finite
    */
   public static void write(Sweep sweep, Path file) throws IOException {
-    AtomicFile.write(file, SweepWriter.json(sweep));
+    SavedFile.write(file, SweepWriter.json(sweep));
   }
 
   /**

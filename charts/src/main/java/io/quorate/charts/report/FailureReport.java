@@ -1,6 +1,6 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.AtomicFile;
+import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class FailureReport {
     }
     collapsed(html, "The end of the log", context.log());
     VerdictSection.setup(html, context.setup());
-    AtomicFile.write(directory.resolve(Report.PAGE), html.close("body").close("html").toString());
-    AtomicFile.write(directory.resolve(REASON), reason + "\n");
+    SavedFile.write(directory.resolve(Report.PAGE), html.close("body").close("html").toString());
+    SavedFile.write(directory.resolve(REASON), reason + "\n");
   }
 
   private static void collapsed(Html html, String title, String text) {

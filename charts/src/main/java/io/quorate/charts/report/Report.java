@@ -1,11 +1,11 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,29 +40,29 @@ public final class Report {
    */
   public static void write(Sweep sweep, Path directory) throws IOException {
     SweepFile.write(sweep, directory.resolve(SweepFile.NAME));
-    AtomicFile.write(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
+    SavedFile.write(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
     if (!sweep.zoneResults().isEmpty()) {
-      AtomicFile.write(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
+      SavedFile.write(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
     }
 
     String cost = Overview.standaloneSvg(sweep);
     if (cost != null) {
-      AtomicFile.write(directory.resolve(COST), cost);
+      SavedFile.write(directory.resolve(COST), cost);
     }
     List<Picture> pictures;
     try {
       pictures = Pictures.of(sweep);
     } catch (UnsatisfiedLinkError missing) {
-      AtomicFile.write(directory.resolve(PAGE), ReportPage.of(sweep, List.of()));
+      SavedFile.write(directory.resolve(PAGE), ReportPage.of(sweep, List.of()));
       throw new IOException(
           PAGE
               + " and the figures are saved, but no PNG, because Java lacks a library; install FreeType and HarfBuzz, or a Java that is not headless: "
               + missing.getMessage(),
           missing);
     }
-    AtomicFile.write(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
+    SavedFile.write(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
     if (cost != null) {
-      AtomicFile.write(directory.resolve(COST_PNG), CostPicture.of(sweep).png());
+      SavedFile.write(directory.resolve(COST_PNG), CostPicture.of(sweep).png());
     }
     for (Picture picture : pictures) {
       picture.write(directory);

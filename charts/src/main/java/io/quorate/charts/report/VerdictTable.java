@@ -1,9 +1,9 @@
 package io.quorate.charts.report;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
+import io.quorate.command.SavedFile;
 import io.quorate.command.table.Table;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -103,8 +103,8 @@ public record VerdictTable(List<Row> rows) {
 
   /** Writes {@link #PAGE} and {@link #CSV}. */
   public void write(Path directory) throws IOException {
-    AtomicFile.write(directory.resolve(CSV), csv());
-    AtomicFile.write(directory.resolve(PAGE), page(directory));
+    SavedFile.write(directory.resolve(CSV), csv());
+    SavedFile.write(directory.resolve(PAGE), page(directory));
   }
 
   private String csv() {

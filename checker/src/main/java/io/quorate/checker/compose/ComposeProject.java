@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -50,8 +49,8 @@ public final class ComposeProject {
   }
 
   /** Approximates the services without running Compose, to tell a store from other projects. */
-  public static ComposeProject preview(Path given, Map<String, String> environment, SourceCheck check)
-      throws CommandException {
+  public static ComposeProject preview(
+      Path given, Map<String, String> environment, SourceCheck check) throws CommandException {
     return new ComposeProject(given, null, environment, check);
   }
 

@@ -90,7 +90,12 @@ public final class TargetDraft {
     builds = inPlace && roles.nodes().stream().anyMatch(Service::isBuilt);
     override = new OverrideFile(roles, project.services, previousOverride);
     if (inPlace) {
-      text.comment("From " + main.getFileName() + ", as " + String.join(" ", project.program) + " config reads it.");
+      text.comment(
+          "From "
+              + main.getFileName()
+              + ", as "
+              + String.join(" ", project.program)
+              + " config reads it.");
     }
     String name = Folders.name(main.resolveSibling("."));
     text.set("name", '"' + name.replaceAll("[^\\p{L}\\p{N} ._-]", "_") + '"');

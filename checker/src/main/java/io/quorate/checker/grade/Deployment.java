@@ -1,7 +1,6 @@
 package io.quorate.checker.grade;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.json.Json;
 import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.checker.compose.ComposeProject;
@@ -13,6 +12,7 @@ import io.quorate.checker.external.RouteFinder;
 import io.quorate.checker.external.TargetFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import io.quorate.command.credentials.FileText;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
@@ -96,8 +96,8 @@ public final class Deployment implements AutoCloseable {
       warn.accept(
           "a proxy in Docker's config.json may have a password, so the store does not get it; if the build needs a proxy, name one without credentials");
     }
-    AtomicFile.write(results.resolve(FILE), Json.pretty(merged));
-    AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
+    SavedFile.write(results.resolve(FILE), Json.pretty(merged));
+    SavedFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
     String[] nodes = draft.services().toArray(String[]::new);
     if (stop.isRequested()) {
       throw CommandException.failed(StopSignal.STOPPED);
@@ -127,8 +127,8 @@ public final class Deployment implements AutoCloseable {
     Duration startup = Duration.ofNanos(System.nanoTime() - startNanos);
     boolean hasRoutes = draft.complete(finder);
     Path target = results.resolve(TargetDraft.TARGET);
-    AtomicFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
-    AtomicFile.write(target, draft.targetText());
+    SavedFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
+    SavedFile.write(target, draft.targetText());
     if (!hasRoutes && !(own.has("write") && own.has("read"))) {
       throw CommandException.failed(
           "found no routes that write a key and read it back; look for an error in the log, or name them in "

@@ -1,8 +1,8 @@
 package io.quorate.checker.grade;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.sweep.report.SweepDirectory;
 import java.io.File;
@@ -95,15 +95,15 @@ public record Submission(String name, Path folder, Path results) {
   }
 
   public void markDone(String fingerprint) throws IOException {
-    AtomicFile.write(results.resolve(MARKER), fingerprint);
+    SavedFile.write(results.resolve(MARKER), fingerprint);
   }
 
   /** Empties the results of an earlier run, and refuses to touch any other files. */
   public void clearResults() throws CommandException, IOException {
     deleteResults();
     SweepDirectory.at(results).create();
-    AtomicFile.write(results.resolve(MARKER), "");
-    AtomicFile.write(results.resolve(ORIGIN), name + "\n" + folder);
+    SavedFile.write(results.resolve(MARKER), "");
+    SavedFile.write(results.resolve(ORIGIN), name + "\n" + folder);
   }
 
   public void deleteResults() throws CommandException {

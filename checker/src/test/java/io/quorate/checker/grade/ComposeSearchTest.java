@@ -3,8 +3,8 @@ package io.quorate.checker.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.charts.AtomicFile;
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class ComposeSearchTest {
   }
 
   private void write(String path, String text) throws IOException {
-    AtomicFile.write(folder.resolve(path), text);
+    SavedFile.write(folder.resolve(path), text);
   }
 
   private String found() throws CommandException {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.checker.compose.ComposeProgram;
+import io.quorate.command.SavedFile;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ final class IsolationTest {
   @Test
   void editedStoreIsNotDoneAndForeignResultsAreKept() throws Exception {
     Submission store = new Submission("ann", folder, folder.resolveSibling("results"));
-    AtomicFile.write(store.results().resolve(SweepFile.NAME), "{}");
+    SavedFile.write(store.results().resolve(SweepFile.NAME), "{}");
     assertThatThrownBy(store::clearResults).hasMessageContaining("an earlier sweep");
     store.markDone(store.fingerprint());
     assertThat(store.isDone(store.fingerprint())).isTrue();
@@ -152,11 +152,11 @@ final class IsolationTest {
   @Test
   void outermostVisibleComposeFileIsTheStore() throws Exception {
     for (String each : List.of("pr/lab 4", "pr/lab 4/tests", "pr/.devcontainer")) {
-      AtomicFile.write(folder.resolve(each).resolve("compose.yml"), "");
+      SavedFile.write(folder.resolve(each).resolve("compose.yml"), "");
     }
     var store = new Submission("ann", folder, folder.resolveSibling("results"));
     assertThat(store.composeDirectory()).isEqualTo(folder.resolve("pr/lab 4"));
-    AtomicFile.write(folder.resolve("pr/lab 3/compose.yml"), "");
+    SavedFile.write(folder.resolve("pr/lab 3/compose.yml"), "");
     assertThatThrownBy(store::composeDirectory).hasMessageContaining("several folders");
   }
 
@@ -229,7 +229,7 @@ final class IsolationTest {
   void onlyProxiesWithCredentialsAreWithheld() throws Exception {
     Path home = folder.resolveSibling("home");
     Path config = home.resolve(".docker/config.json");
-    AtomicFile.write(
+    SavedFile.write(
         config,
         project(
                 "proxies: {default: {HttpProxy: 'http://me:secret@proxy', ftpProxy: 'http://proxy'}}")
@@ -314,10 +314,10 @@ final class IsolationTest {
   @Test
   void composeFileOfALibraryIsNotAStore() throws Exception {
     for (String each : List.of("kv", "web/node_modules/x", "vendor/x", ".venv/x", "py/share")) {
-      AtomicFile.write(folder.resolve(each).resolve("compose.yml"), "");
+      SavedFile.write(folder.resolve(each).resolve("compose.yml"), "");
     }
-    AtomicFile.write(folder.resolve("py/pyvenv.cfg"), "");
-    AtomicFile.write(folder.resolve("kv/pyvenv.cfg"), "");
+    SavedFile.write(folder.resolve("py/pyvenv.cfg"), "");
+    SavedFile.write(folder.resolve("kv/pyvenv.cfg"), "");
     var store = new Submission("ann", folder, folder.resolveSibling("results"));
     assertThat(store.composeDirectory()).isEqualTo(folder.resolve("kv"));
   }

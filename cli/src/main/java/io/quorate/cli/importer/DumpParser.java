@@ -1,11 +1,11 @@
 package io.quorate.cli.importer;
 
-import io.quorate.command.TextInput;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
+import io.quorate.command.TextInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

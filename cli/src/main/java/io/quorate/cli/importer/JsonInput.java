@@ -1,6 +1,5 @@
 package io.quorate.cli.importer;
 
-import io.quorate.command.TextInput;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -12,6 +11,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.quorate.command.Base64Text;
 import io.quorate.command.CommandException;
+import io.quorate.command.TextInput;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

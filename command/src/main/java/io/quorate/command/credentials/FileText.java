@@ -2,8 +2,6 @@ package io.quorate.command.credentials;
 
 import io.quorate.command.TextInput;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

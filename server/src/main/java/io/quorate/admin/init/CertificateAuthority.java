@@ -1,6 +1,7 @@
 package io.quorate.admin.init;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import io.quorate.command.credentials.CertifiedKey;
 import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.Pem;
@@ -60,9 +61,9 @@ final class CertificateAuthority {
     if (!Files.exists(certificate)) {
       requireReplaceable(directory.resolve(CA_KEY), certificate);
       CertifiedKey authority = keytool.newAuthority(Math.max(AUTHORITY_DAYS, policy.days() + 1));
-      OutputFiles.createPrivateDirectory(directory);
-      OutputFiles.saveSecret(directory.resolve(CA_KEY), Pem.encode(authority.key()));
-      OutputFiles.savePublic(certificate, Pem.encode(authority.chain().get(0)));
+      SavedFile.createPrivateDirectory(directory);
+      SavedFile.writeSecret(directory.resolve(CA_KEY), Pem.encode(authority.key()));
+      SavedFile.writePublic(certificate, Pem.encode(authority.chain().get(0)));
     }
   }
 
@@ -90,12 +91,12 @@ final class CertificateAuthority {
     } else {
       requireReplaceable(key, certificate);
       issued = keytool.issue(authority(), names, policy.days());
-      OutputFiles.createPublicDirectory(folder);
+      SavedFile.createPublicDirectory(folder);
       Files.deleteIfExists(certificate); // an interruption must not leave a pair that differs
-      OutputFiles.saveSecret(key, Pem.encode(issued.key()));
+      SavedFile.writeSecret(key, Pem.encode(issued.key()));
     }
-    OutputFiles.savePublic(certificate, Pem.encode(issued.chain().get(0)));
-    OutputFiles.savePublic(folder.resolve(NAMES), String.join(",", names) + "\n");
+    SavedFile.writePublic(certificate, Pem.encode(issued.chain().get(0)));
+    SavedFile.writePublic(folder.resolve(NAMES), String.join(",", names) + "\n");
     return (keepsKey ? "certificate renewed, " : "new key and certificate, ")
         + validity(certificate);
   }

@@ -5,9 +5,9 @@ import static io.quorate.admin.init.CertificateAuthority.CA_CERTIFICATE;
 import io.quorate.access.Secrets;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.UnusableFileException;
-import io.quorate.log.storage.SavedFile;
 import io.quorate.node.config.EnvironmentFile;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -53,14 +53,14 @@ final class ClusterDirectory {
 
   void create(List<Host> hosts) throws IOException {
     Path admin = directory.resolve(ADMIN);
-    OutputFiles.createPrivateDirectory(admin);
+    SavedFile.createPrivateDirectory(admin);
     if (!Files.exists(admin.resolve("token"))) {
       String token = Secrets.newToken();
       FileText.appendLine(directory.resolve(CLIENTS), "admin " + Secrets.hashed(token) + " admin");
       SavedFile.fsync(directory.resolve(CLIENTS));
-      OutputFiles.saveSecret(admin.resolve("token"), token + "\n");
+      SavedFile.writeSecret(admin.resolve("token"), token + "\n");
     }
-    OutputFiles.savePublic(directory.resolve(INITIAL_MEMBERS), urls(hosts) + "\n");
+    SavedFile.writePublic(directory.resolve(INITIAL_MEMBERS), urls(hosts) + "\n");
   }
 
   List<String> initialMembers() throws UnusableFileException {
@@ -121,7 +121,7 @@ final class ClusterDirectory {
       return;
     }
     List<String> members = initialMembers();
-    OutputFiles.savePublic(
+    SavedFile.writePublic(
         folder.resolve(SETTINGS),
         String.join(
             "\n",
@@ -143,10 +143,10 @@ final class ClusterDirectory {
   /** Writes the variables for the administrator's shell, and returns the command that sets them. */
   String writeAdminVariables() throws IOException, UnusableFileException, CommandException {
     Path admin = directory.resolve(ADMIN);
-    OutputFiles.createPrivateDirectory(admin);
+    SavedFile.createPrivateDirectory(admin);
     copy(CA_CERTIFICATE, admin);
     Path absolute = admin.toRealPath();
-    OutputFiles.savePublic(
+    SavedFile.writePublic(
         admin.resolve("env"),
         String.join(
             "\n",
@@ -164,7 +164,7 @@ final class ClusterDirectory {
     String text = read(original);
     if (!Files.exists(copy)
         || Files.getLastModifiedTime(copy).compareTo(Files.getLastModifiedTime(original)) <= 0) {
-      OutputFiles.savePublic(copy, text);
+      SavedFile.writePublic(copy, text);
     } else if (!read(copy).equals(text)) {
       warnings.println(copy + " was edited, and is kept: make the same change in " + original);
     }

@@ -1,11 +1,11 @@
 package io.quorate.backup.folder;
 
+import io.quorate.command.SavedFile;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.log.record.GrowableBuffer;
 import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.OwnerOnly;
-import io.quorate.log.storage.SavedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.quorate.loadgen.sweep.report;
 
-import io.quorate.charts.AtomicFile;
+import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class HistogramLog implements AutoCloseable {
     tagged.setStartTimeStamp(startedMillis);
     tagged.setEndTimeStamp(startedMillis + Math.round(seconds * 1e3));
     to.outputIntervalHistogram(tagged);
-    AtomicFile.fsync(file);
+    SavedFile.fsync(file);
   }
 
   @Override

@@ -1,13 +1,13 @@
 package io.quorate.loadgen.sweep.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
 import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.Report;
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedFile;
 import io.quorate.loadgen.sweep.statistics.Block;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class SweepDirectory implements AutoCloseable {
    */
   public void create() throws CommandException {
     try {
-      AtomicFile.createDirectories(path);
+      SavedFile.createDirectories(path);
       Files.deleteIfExists(page());
       Files.deleteIfExists(path.resolve(FailureReport.REASON));
     } catch (IOException failed) {
@@ -109,7 +109,7 @@ public final class SweepDirectory implements AutoCloseable {
     try (PrintStream out = new PrintStream(percentiles, false, StandardCharsets.UTF_8)) {
       total.outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MILLISECOND);
       log.add(name, Block.merge(measured.blocks()), round.startedMillis(), measured.seconds());
-      AtomicFile.write(file, percentiles.toByteArray()); // also makes the log's name durable
+      SavedFile.write(file, percentiles.toByteArray());
     } catch (IOException failed) {
       throw cannotWrite(file, failed);
     }
