@@ -43,8 +43,7 @@ LABEL io.quorate.stage=build
 # The modes are set, because a checkout may have been made with any umask, or unpacked without execute bits.
 FROM eclipse-temurin:25-jdk-noble AS layout
 WORKDIR /opt/quorate
-COPY docker/certificates docker/credentials docker/entrypoint docker/for-host-user docker/livez docker/quorate \
-     docker/with-collector ./
+COPY docker/certificates docker/credentials docker/entrypoint docker/for-host-user docker/livez docker/quorate ./
 COPY cli/src/main/archive/bin/quorate bin/
 COPY cli/src/main/archive/lib lib/
 COPY --from=build /build/cli/target/quorate.jar lib/

@@ -44,8 +44,6 @@ final class ImageIT {
           .contains("DATA_DIR");
       assertThat(node.run("cat", "/opt/quorate/third-party/io.netty/NOTICE").getStdout())
           .contains("The Netty Project");
-      assertThat(node.run("/opt/quorate/with-collector", "echo", "a  b").getStdout())
-          .isEqualTo("a  b\n");
       assertThat(node.run("id", "-u").getStdout().strip()).isNotEqualTo("0");
       assertThat(node.run("cat", "/proc/1/status").getStdout())
           .containsPattern("CapEff:\\s+0000000000000000\n")
