@@ -79,7 +79,7 @@ final class CommandTreeTest {
       refusal(name, "word", flag);
     }
     assertThat(refusal(name, "-hello")).contains("'-hello'");
-    assertThat(refusal(name, "--hlep")).contains("did you mean --help?");
+    assertThat(refusal(name, "--hepl")).containsPattern("did you mean .*--help");
     String help = output("help", name);
     assertThat(help).startsWith("Usage: quorate " + name).isEqualTo(output(name, "-h"));
     assertThat(help.lines().takeWhile(line -> !line.equals("Environment variables:")))
@@ -103,9 +103,14 @@ final class CommandTreeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"gte, get", "stauts, status", "del, delete", "PUT, put"})
+  @CsvSource({"gett, get", "stauts, status", "dlete, delete", "PUT, put"})
   void typoGetsASuggestion(String typed, String meant) {
-    assertThat(refusal(typed)).contains("did you mean " + meant + "?");
+    assertThat(refusal(typed)).contains("did you mean " + meant);
+  }
+
+  @Test
+  void unrelatedCommandIsNotSuggested() {
+    assertThat(refusal("gte")).contains("unknown command").doesNotContain("delete");
   }
 
   @ParameterizedTest

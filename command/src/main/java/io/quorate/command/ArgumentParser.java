@@ -90,7 +90,7 @@ final class ArgumentParser {
     if (unmatched.isEmpty() || !unmatched.get(0).startsWith("-")) {
       return String.valueOf(invalid.getMessage());
     }
-    CommandSpec spec = invalid.getCommandLine().getCommandSpec();
+    CommandLine line = invalid.getCommandLine();
     // Of -hello, picocli reports only what follows the flag -h.
     String rest = unmatched.get(0);
     String option =
@@ -98,8 +98,22 @@ final class ArgumentParser {
             .filter(word -> word.matches("-[hV]*" + Pattern.quote(rest.substring(1))))
             .findFirst()
             .orElse(rest);
-    String suggestion = Spelling.suggestion(option, spec.optionsMap().keySet());
-    boolean mayBeData = suggestion.isEmpty() && !spec.positionalParameters().isEmpty();
-    return "Unknown option: '" + option + "'" + (mayBeData ? DELIMITER_ADVICE : suggestion);
+    boolean mayBeData = !line.getCommandSpec().positionalParameters().isEmpty();
+    return "Unknown option: '"
+        + option
+        + "'"
+        + suggestion(line, option)
+        + (mayBeData ? DELIMITER_ADVICE : "");
+  }
+
+  /** Such as {@code " (did you mean status?)"}; empty if picocli finds nothing similar. */
+  static String suggestion(CommandLine line, String typed) {
+    // One shared pair of letters is enough for picocli, which would suggest delete for gte.
+    List<String> similar =
+        new UnmatchedArgumentException(line, List.of(typed))
+            .getSuggestions().stream()
+                .filter(name -> name.regionMatches(/* ignoreCase= */ true, 0, typed, 0, 1))
+                .toList();
+    return similar.isEmpty() ? "" : " (did you mean " + String.join(" or ", similar) + "?)";
   }
 }

@@ -3,6 +3,8 @@ package io.quorate.command;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Reads {@code commands.txt}, which describes its own format. Loads a command's class only on
@@ -71,12 +73,16 @@ final class CommandTable {
     }
     String cause =
         entry == null
-            ? "unknown command \""
-                + name
-                + "\""
-                + Spelling.suggestion(name, ENTRIES.stream().map(Entry::name).toList())
+            ? "unknown command \"" + name + "\"" + ArgumentParser.suggestion(names(), name)
             : name + " is not in this jar, but ./quorate in a checkout runs it";
     throw CommandException.badUsage(
         "quorate: " + cause + "; " + terminal.program() + " help lists the commands");
+  }
+
+  /** The commands without their options, so that none has to be loaded. */
+  private static CommandLine names() {
+    CommandSpec root = CommandSpec.create();
+    ENTRIES.forEach(entry -> root.addSubcommand(entry.name(), CommandSpec.create()));
+    return new CommandLine(root);
   }
 }
