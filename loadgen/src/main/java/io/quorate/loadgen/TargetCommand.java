@@ -58,6 +58,10 @@ final class TargetCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
+    if (!Files.exists(given)) {
+      throw CommandException.badUsage(
+          given + ": no such file or folder; name the store's folder or its Compose file");
+    }
     Map<String, String> variables = terminal.variables();
     ComposeProgram compose = ComposeProgram.installed(variables);
     if (compose == null) {
