@@ -29,11 +29,7 @@
       <groupId>org.apache.xmlgraphics</groupId>
       <artifactId>batik-svggen</artifactId>
       <exclusions>
-        <!-- Batik needs these only to read and write raster files, which Java does itself. -->
-        <exclusion>
-          <groupId>commons-io</groupId>
-          <artifactId>commons-io</artifactId>
-        </exclusion>
+        <!-- Batik needs this only to read and write raster files, which Java does itself. -->
         <exclusion>
           <groupId>commons-logging</groupId>
           <artifactId>commons-logging</artifactId>

@@ -103,6 +103,7 @@
         <targetPath>META-INF/third-party</targetPath>
         <includes>
           <include>ch.qos.logback/</include>
+          <include>commons-io/</include>
           <include>info.picocli/</include>
           <include>io.netty/tcnative/</include>
           <include>io.prometheus/</include>

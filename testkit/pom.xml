@@ -52,6 +52,7 @@
         <includes>
           <include>NOTICE</include>
           <include>com.fasterxml.jackson.core/</include>
+          <include>commons-io/</include>
           <include>io.netty/*</include>
           <include>io.netty/license/</include>
           <include>io.prometheus/</include>
@@ -91,6 +92,7 @@
               <include>io.netty:netty-transport-native-unix-common</include>
               <include>io.prometheus:*</include>
               <include>com.fasterxml.jackson.core:jackson-core</include>
+              <include>commons-io:commons-io</include>
               <include>org.hdrhistogram:*</include>
             </includes>
           </artifactSet>
@@ -125,6 +127,10 @@
             <relocation>
               <pattern>com.fasterxml.jackson</pattern>
               <shadedPattern>io.quorate.testkit.shaded.com.fasterxml.jackson</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.apache.commons.io</pattern>
+              <shadedPattern>io.quorate.testkit.shaded.org.apache.commons.io</shadedPattern>
             </relocation>
             <relocation>
               <pattern>org.HdrHistogram</pattern>

@@ -6,9 +6,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.command.TextInput;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -18,14 +16,14 @@ import picocli.CommandLine.Command;
 final class BatchCommand extends WriteCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
-    StringWriter text = new StringWriter();
-    TextInput.open(new ByteArrayInputStream(readInput(terminal))).transferTo(text);
-    String items = text.toString();
+    String items;
+    try {
+      items = TextInput.of(readInput(terminal)).exactText();
+    } catch (TextInput.NotTextException invalid) {
+      throw CommandException.badUsage("standard input " + invalid.getMessage());
+    }
     if (items.isBlank()) {
       throw CommandException.badUsage("standard input is empty; pass a JSON array of items");
-    }
-    if (TextInput.toUtf8(items) == null) {
-      throw CommandException.badUsage("standard input is not valid Unicode; save it as UTF-8");
     }
     try {
       terminal.println(client.executeJson(items, quorum.get()).strip());

@@ -1,91 +1,73 @@
 package io.quorate.command;
 
-import com.fasterxml.jackson.core.ErrorReportConfiguration;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.io.ContentReference;
-import com.fasterxml.jackson.core.io.IOContext;
-import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
-import com.fasterxml.jackson.core.util.BufferRecycler;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
-/**
- * Decodes what users save: UTF-8, UTF-16 or UTF-32. Text without a byte order mark must begin with
- * an ASCII character, as JSON, PEM and settings do.
- */
+/** Text as users save it: UTF-8, unless a byte order mark names UTF-16 or UTF-32. */
 public final class TextInput {
-  /**
-   * Replaces undecodable bytes. No valid text has a lone surrogate, so {@link #toUtf8} finds the
-   * fault later, when its line is known.
-   */
-  private static final String UNDECODABLE = "\udfff";
+  private final Charset charset;
+  private final byte[] content;
 
-  private static final int BYTE_ORDER_MARK = 0xfeff;
-  private static final int START_BYTES = 4;
-
-  private TextInput() {}
-
-  /** The text without a byte order mark. Undecodable bytes, as in an old comment, become U+FFFD. */
-  public static String decode(byte[] bytes) throws IOException {
-    return new String(bytes, charsetOf(bytes)).replaceFirst("^\\uFEFF", "");
+  private TextInput(Charset charset, byte[] content) {
+    this.charset = charset;
+    this.content = content;
   }
 
-  /** For data, which must pass through {@link #toUtf8}. Skips byte order marks. */
-  public static BufferedReader open(InputStream bytes) throws IOException {
-    PushbackInputStream in = new PushbackInputStream(bytes, START_BYTES);
-    byte[] start = in.readNBytes(START_BYTES);
-    in.unread(start);
-    var decoder =
-        charsetOf(start)
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPLACE)
-            .replaceWith(UNDECODABLE);
-    BufferedReader text = new BufferedReader(new InputStreamReader(in, decoder));
-    do {
-      text.mark(1);
-    } while (text.read() == BYTE_ORDER_MARK);
-    text.reset();
+  public static TextInput of(byte[] bytes) throws IOException {
+    try (BOMInputStream in =
+        BOMInputStream.builder()
+            .setByteArray(bytes)
+            .setByteOrderMarks(
+                ByteOrderMark.UTF_8,
+                ByteOrderMark.UTF_16LE,
+                ByteOrderMark.UTF_16BE,
+                ByteOrderMark.UTF_32LE,
+                ByteOrderMark.UTF_32BE)
+            .get()) {
+      Charset charset =
+          in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
+      return new TextInput(charset, in.readAllBytes());
+    }
+  }
+
+  public Charset charset() {
+    return charset;
+  }
+
+  /** The text, in which undecodable bytes, as in an old comment, have become U+FFFD. */
+  public String text() throws NotTextException {
+    return requireText(new String(content, charset));
+  }
+
+  /** The text of data, which no replacement may alter. */
+  public String exactText() throws NotTextException {
+    try {
+      return requireText(charset.newDecoder().decode(ByteBuffer.wrap(content)).toString());
+    } catch (CharacterCodingException invalid) {
+      throw new NotTextException("is not valid Unicode; save it as UTF-8");
+    }
+  }
+
+  /** Zero bytes are valid UTF-8, so the decoder accepts UTF-16 that lacks its mark. */
+  private static String requireText(String text) throws NotTextException {
+    if (text.startsWith("\0") || text.startsWith("\0", 1)) {
+      throw new NotTextException(
+          "is binary, or UTF-16 without a byte order mark; save it as UTF-8");
+    }
     return text;
   }
 
-  /**
-   * The encoding that Jackson detects. Its own readers would not do: they replace undecodable bytes
-   * with a valid character.
-   */
-  public static Charset charsetOf(byte[] bytes) throws IOException {
-    // Jackson overlooks the byte order mark of an otherwise empty file.
-    byte[] start = " ".repeat(START_BYTES).getBytes(StandardCharsets.US_ASCII);
-    System.arraycopy(bytes, 0, start, 0, Math.min(bytes.length, START_BYTES));
-    try (var context =
-        new IOContext(
-            StreamReadConstraints.defaults(),
-            StreamWriteConstraints.defaults(),
-            ErrorReportConfiguration.defaults(),
-            new BufferRecycler(),
-            ContentReference.unknown(),
-            /* managedResource= */ false)) {
-      var detector = new ByteSourceJsonBootstrapper(context, start, 0, start.length);
-      return Charset.forName(detector.detectEncoding().getJavaName());
-    }
-  }
+  /** The message names cause and remedy, and is phrased to follow the name of the input. */
+  public static final class NotTextException extends IOException {
+    private static final long serialVersionUID = 1L;
 
-  /** Null if the text was undecodable, or has an escaped lone surrogate. */
-  public static byte @Nullable [] toUtf8(String text) {
-    for (int i = 0; i < text.length(); ) {
-      int c = text.codePointAt(i);
-      if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-        return null;
-      }
-      i += Character.charCount(c);
+    NotTextException(String message) {
+      super(message);
     }
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.command.JsonOption;
 import io.quorate.command.SavedFile;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
+import io.quorate.command.TextInput;
 import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.log.storage.FileFailure;
@@ -79,6 +80,8 @@ final class TokenCommand implements Subcommand {
       }
     } catch (UnusableFileException invalid) {
       throw CommandException.badUsage(String.valueOf(invalid.getMessage()));
+    } catch (TextInput.NotTextException binary) {
+      throw CommandException.badUsage("--file: " + file + " " + binary.getMessage());
     } catch (IOException failed) {
       throw CommandException.failed("--file: " + FileFailure.describe(failed));
     }

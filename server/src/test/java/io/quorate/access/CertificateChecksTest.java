@@ -117,7 +117,7 @@ final class CertificateChecksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "ISO-8859-1"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "ISO-8859-1"})
   void lineIsAppendedInTheEncodingOfItsFile(Charset encoding, @TempDir Path directory)
       throws Exception {
     Path file = Files.writeString(directory.resolve("clients"), "# caf\u00e9", encoding);
@@ -133,6 +133,17 @@ final class CertificateChecksTest {
     assertThat(FileText.read("AUTH_FILE", file)).isEmpty();
     FileText.appendLine(file, "shop");
     assertThat(FileText.read("AUTH_FILE", file)).isEqualTo("shop\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16BE", "UTF-16LE"})
+  void utf16WithoutAByteOrderMarkIsRefusedAndKept(Charset encoding, @TempDir Path directory)
+      throws Exception {
+    Path file = Files.writeString(directory.resolve("clients"), "# clients", encoding);
+    assertThatThrownBy(() -> FileText.read("AUTH_FILE", file))
+        .hasMessageContainingAll("AUTH_FILE: " + file, "byte order mark", "save it as UTF-8");
+    assertThatThrownBy(() -> FileText.appendLine(file, "shop")).hasMessageContaining("UTF-8");
+    assertThat(file).usingCharset(encoding).hasContent("# clients");
   }
 
   @Test

@@ -138,8 +138,7 @@ final class PemTest {
         List.of(
             ("\ufeff" + windows).getBytes(StandardCharsets.UTF_8),
             ("\ufeff" + windows).getBytes(StandardCharsets.UTF_16LE),
-            ("\ufeff" + windows).getBytes(StandardCharsets.UTF_16BE),
-            windows.getBytes(StandardCharsets.UTF_16LE))) {
+            ("\ufeff" + windows).getBytes(StandardCharsets.UTF_16BE))) {
       Files.write(file, saved);
       assertThat(Pem.privateKey(FileText.read("K", file))).isEqualTo(Pem.privateKey(SEC1));
     }

@@ -87,7 +87,9 @@ public final class SettingsFile {
       if (bytes.length > MAX_BYTES) {
         throw CommandException.flag(origin, file.toString(), "a " + kind + " of at most 64 KiB");
       }
-      return TextInput.decode(bytes);
+      return TextInput.of(bytes).text();
+    } catch (TextInput.NotTextException binary) {
+      throw CommandException.badUsage(file + " " + binary.getMessage());
     } catch (IOException unreadable) {
       throw CommandException.flag(
           origin, file.toString(), "a file that exists and can be read (see docs/learn/target.md)");

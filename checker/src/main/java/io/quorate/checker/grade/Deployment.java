@@ -13,7 +13,6 @@ import io.quorate.checker.external.TargetFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.SavedFile;
-import io.quorate.command.credentials.FileText;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.ScratchDirectory;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -209,7 +209,11 @@ public final class Deployment implements AutoCloseable {
   private boolean log(ComposeProgram.Result result) {
     String plain = result.output().replaceAll("\\e\\[[\\d;]*[A-Za-z]", "");
     try {
-      FileText.appendLine(results.resolve(LOG), plain.strip());
+      Files.writeString(
+          results.resolve(LOG),
+          plain.strip() + "\n",
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

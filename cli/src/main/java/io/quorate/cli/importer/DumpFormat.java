@@ -6,9 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.command.CommandException;
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.nio.CharBuffer;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +26,7 @@ public enum DumpFormat {
   /** {@code {KEY:VALUE}}. */
   OBJECT;
 
-  private static final int LOOKAHEAD_CHARS = 64 << 10;
+  private static final int LOOKAHEAD_BYTES = 256 << 10;
   private static final Set<String> ETCD_PATHS =
       Set.of("/header/cluster_id", "/header/revision", "/kvs/0/key");
   private static final Set<String> OWN_FIELDS =
@@ -75,12 +74,12 @@ public enum DumpFormat {
   }
 
   /** Recognizes the format by the fields of the first object, and consumes no input. */
-  static DumpFormat detect(BufferedReader text) throws IOException, CommandException {
+  static DumpFormat detect(BufferedInputStream input) throws IOException, CommandException {
     Set<String> fields = new HashSet<>();
     boolean array = false;
     boolean complete = false;
     boolean wrapsEntries = false;
-    try (JsonParser json = new JsonFactory().createParser(peek(text))) {
+    try (JsonParser json = new JsonFactory().createParser(peek(input))) {
       array = json.nextToken() == JsonToken.START_ARRAY;
       int depth = array ? 2 : 1;
       while (!complete && json.nextToken() != null) {
@@ -143,13 +142,10 @@ public enum DumpFormat {
     }
   }
 
-  private static String peek(BufferedReader text) throws IOException {
-    CharBuffer start = CharBuffer.allocate(LOOKAHEAD_CHARS);
-    text.mark(LOOKAHEAD_CHARS + 1);
-    for (int read = 0; read >= 0 && start.hasRemaining(); ) {
-      read = text.read(start);
-    }
-    text.reset();
-    return start.flip().toString();
+  private static byte[] peek(BufferedInputStream input) throws IOException {
+    input.mark(LOOKAHEAD_BYTES);
+    byte[] start = input.readNBytes(LOOKAHEAD_BYTES);
+    input.reset();
+    return start;
   }
 }

@@ -5,8 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
-import io.quorate.command.TextInput;
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -79,9 +78,9 @@ public final class DumpParser {
   /** Reads the input to its end, or to its first error. */
   public static void parse(InputStream input, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
-    BufferedReader text = TextInput.open(input);
-    DumpFormat format = settings.format() == null ? DumpFormat.detect(text) : settings.format();
-    JsonInput in = new JsonInput(text);
+    BufferedInputStream bytes = new BufferedInputStream(input);
+    DumpFormat format = settings.format() == null ? DumpFormat.detect(bytes) : settings.format();
+    JsonInput in = new JsonInput(bytes);
     DumpParser parser = new DumpParser(in, settings, spool, tally);
     try {
       switch (format) {

@@ -11,9 +11,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.quorate.command.Base64Text;
 import io.quorate.command.CommandException;
-import io.quorate.command.TextInput;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -26,19 +25,23 @@ final class JsonInput {
 
   private static final Pattern ZERO = Pattern.compile("0(\\.0+)?");
   private static final String TOO_LARGE = "the value has more than 16 MiB; split it";
+  private static final String NOT_UNICODE = "the text is not valid Unicode; save the file as UTF-8";
 
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
-          // The names of a plain object are keys, which must not accumulate in a symbol table.
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          // The names of a plain object are keys, so there may be millions. The bounded table of
+          // names must stay on: without it, Jackson replaces invalid UTF-8 instead of refusing it.
+          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
           .streamReadConstraints(
               StreamReadConstraints.builder().maxStringLength(MAX_VALUE_BYTES / 3 * 4 + 4).build())
           .build();
 
   private final JsonParser json;
 
-  JsonInput(Reader text) throws IOException {
-    this.json = JSON.createParser(text);
+  /** Jackson detects UTF-8, UTF-16 and UTF-32, with or without a byte order mark. */
+  JsonInput(InputStream bytes) throws IOException {
+    this.json = JSON.createParser(bytes);
   }
 
   /** Moves to the next value. Returns false at the end of the enclosing array, or of the input. */
@@ -82,11 +85,11 @@ final class JsonInput {
   }
 
   byte[] utf8(String text) throws CommandException {
-    byte[] bytes = TextInput.toUtf8(text);
-    if (bytes == null) {
-      throw error("the text is not valid Unicode; save the file as UTF-8");
+    // An escape can spell half of a surrogate pair, which getBytes would replace with '?'.
+    if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+      throw error(NOT_UNICODE);
     }
-    return limited(bytes);
+    return limited(text.getBytes(StandardCharsets.UTF_8));
   }
 
   byte[] base64() throws IOException, CommandException {
@@ -150,6 +153,9 @@ final class JsonInput {
     JsonLocation at = Objects.requireNonNullElse(cause.getLocation(), json.currentLocation());
     if (message.contains("end-of-input")) {
       return error(at, "the input ends within a JSON value; export or copy it again");
+    }
+    if (message.startsWith("Invalid UTF-8")) {
+      return error(at, NOT_UNICODE);
     }
     // Jackson goes on to name its own settings.
     String problem =

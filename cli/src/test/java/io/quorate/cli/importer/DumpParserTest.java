@@ -158,6 +158,12 @@ final class DumpParserTest {
   }
 
   @Test
+  void keyMayHaveASurrogatePairRawOrEscaped() throws Exception {
+    assertThat(pairs("{'a\ud83d\ude00':'1','b\\ud83d\\ude00':'2'}"))
+        .isEqualTo("a\ud83d\ude00=1 b\ud83d\ude00=2");
+  }
+
+  @Test
   void legacyEncodingIsRefusedAtItsLine() {
     charset = StandardCharsets.ISO_8859_1;
     assertThatThrownBy(() -> parse("{" + "'a':'1',~".repeat(9_999) + "'b':'caf\u00e9'}"))

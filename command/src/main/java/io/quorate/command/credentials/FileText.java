@@ -26,7 +26,9 @@ public final class FileText {
         throw new UnusableFileException(
             variable + ": " + file + " has more than " + MAX_BYTES + " bytes, which is the limit");
       }
-      return TextInput.decode(Files.readAllBytes(file));
+      return TextInput.of(Files.readAllBytes(file)).text();
+    } catch (TextInput.NotTextException binary) {
+      throw new UnusableFileException(variable + ": " + file + " " + binary.getMessage());
     } catch (NoSuchFileException missing) {
       throw new UnusableFileException(variable + ": there is no file " + file);
     } catch (AccessDeniedException denied) {
@@ -42,13 +44,13 @@ public final class FileText {
    * exist.
    */
   public static void appendLine(Path file, String line) throws IOException {
-    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    String before = TextInput.decode(bytes);
+    TextInput input = TextInput.of(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+    String before = input.text();
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
         file,
         separator + line + "\n",
-        TextInput.charsetOf(bytes),
+        input.charset(),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
