@@ -2,6 +2,7 @@ package io.quorate.client.call;
 
 import io.quorate.client.Revision;
 import io.quorate.client.http.JsonObject;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 
@@ -33,6 +34,6 @@ final class Watermark {
   }
 
   Revision minimum() {
-    return newest.get();
+    return Objects.requireNonNull(newest.get());
   }
 }

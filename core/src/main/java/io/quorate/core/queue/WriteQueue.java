@@ -29,7 +29,6 @@ public final class WriteQueue {
           "a key is reserved for a write that has waited longer; send the write again");
 
   private final LeaderAvailability availability;
-  private final NodeState state;
   private final QueuedWrites queued;
   private final Throttle throttle;
   private final Dispatcher dispatcher;
@@ -44,7 +43,6 @@ public final class WriteQueue {
       LeaderLimits limits,
       PendingResponses responses) {
     this.availability = availability;
-    this.state = state;
     this.queued = new QueuedWrites(state.store(), clock, limits, responses);
     this.throttle = new Throttle(queued.throttled(), availability, limits.linkTimeoutNanos());
     this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued, throttle);

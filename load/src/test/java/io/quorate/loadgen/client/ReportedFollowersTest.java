@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 final class ReportedFollowersTest {
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<NodeUrl> gotToken = new CopyOnWriteArrayList<>();
-  private final HttpClient client = new HttpClient(new CommandCredentials(List.of(), null, null, "secret", null));
+  private final HttpClient client =
+      new HttpClient(new CommandCredentials(List.of(), null, null, "secret", null));
 
   @AfterEach
   void close() {
@@ -30,7 +31,8 @@ final class ReportedFollowersTest {
 
   /** Starts a server that refuses every request like a secured node of this cluster. */
   private NodeUrl securedNode(String clusterId) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     NodeUrl url = new NodeUrl("127.0.0.1", server.getAddress().getPort());
     byte[] body = ("{\"cluster_id\":\"" + clusterId + "\"}").getBytes(UTF_8);
     server.createContext(
@@ -75,7 +77,9 @@ final class ReportedFollowersTest {
     NodeUrl leader = securedNode("own");
     NodeUrl follower = securedNode("own");
     var measured = new LeaderSearch.Found(leader, leaderOf(follower, securedNode("foreign")));
-    assertThat(new LeaderChangeDetector(new LeaderSearch(client, new StopSignal()), measured).change()).isNull();
+    assertThat(
+            new LeaderChangeDetector(new LeaderSearch(client, new StopSignal()), measured).change())
+        .isNull();
     assertThat(gotToken).containsOnly(leader, follower);
   }
 }
