@@ -7,7 +7,6 @@ import io.quorate.core.feed.Feed;
 import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
-import io.quorate.core.membership.DivergenceFence;
 import io.quorate.core.membership.Handover;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipRules;
@@ -65,7 +64,6 @@ public final class Node {
   private final MembershipChange change;
   private final QuorumChanger quorums;
   private final Handover handover;
-  private final DivergenceFence fence;
 
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -109,7 +107,7 @@ public final class Node {
     follower.setVoteListener(roles::reportVote);
     this.notifier = new CommitNotifier(state, follower, roles, responses);
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
-    this.availability = new LeaderAvailability(roles, slot, follower);
+    this.availability = new LeaderAvailability(roles, state, slot, follower);
     this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
     this.idleTime =
         new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
@@ -120,7 +118,6 @@ public final class Node {
     long linkTimeoutNanos = settings.limits().linkTimeoutNanos();
     this.handover =
         new Handover(roles, state, diskMonitor, slot, switchover, listener, linkTimeoutNanos);
-    this.fence = new DivergenceFence(roles, state, slot, linkTimeoutNanos);
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(
@@ -133,8 +130,7 @@ public final class Node {
             progressReplies,
             pulls,
             settings.limits());
-    this.steps =
-        new Steps(failStop, peerRequests, roles, guard, change, quorums, fence, queue, notifier);
+    this.steps = new Steps(failStop, peerRequests, roles, guard, change, quorums, queue, notifier);
     this.clients = new ClientRequests(steps, queue, notifier);
     this.peers =
         new PeerMessages(
@@ -191,7 +187,6 @@ public final class Node {
             switchover.tick(nowNanos);
             change.tick(nowNanos);
             handover.tick(isChanging(), nowNanos);
-            fence.advance(nowNanos);
             queue.tick(nowNanos);
             steps.advance(nowNanos);
           }
@@ -253,9 +248,9 @@ public final class Node {
     steps.run(nowNanos, () -> state.setDiverged(differs));
   }
 
-  /** Whether this leader must refuse confirmed reads; see {@link DivergenceFence}. */
+  /** Whether this leader must refuse confirmed reads; see {@link LeaderAvailability#isFenced}. */
   public boolean isFenced() {
-    return fence.isClosed();
+    return availability.isFenced();
   }
 
   /**

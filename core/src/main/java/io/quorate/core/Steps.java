@@ -1,6 +1,5 @@
 package io.quorate.core;
 
-import io.quorate.core.membership.DivergenceFence;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.queue.WriteQueue;
@@ -14,7 +13,6 @@ record Steps(
     ClusterIdGuard guard,
     MembershipChange change,
     QuorumChanger quorums,
-    DivergenceFence fence,
     WriteQueue queue,
     CommitNotifier notifier) {
 
@@ -37,7 +35,6 @@ record Steps(
     guard.advance();
     change.advance(nowNanos);
     quorums.advance(nowNanos);
-    fence.advance(nowNanos);
     queue.advance(nowNanos);
     notifier.notifyWaiters();
   }

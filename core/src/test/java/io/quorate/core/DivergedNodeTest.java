@@ -62,38 +62,22 @@ final class DivergedNodeTest {
   }
 
   @Test
-  void divergedLeaderServesIfAllFollowersDiffer() {
-    cluster.follower(0).state().setDiverged(true);
-    cluster.follower(1).state().setDiverged(true);
-    cluster.run(100 * ScriptedCluster.MILLI);
-    diverge();
-    assertThat(cluster.leader.isFenced()).as("while followers may be connecting").isTrue();
-
-    cluster.run(LINK_TIMEOUT_NANOS);
-    assertServes();
-    assertThat(cluster.invitations).isZero();
-  }
-
-  @Test
-  void divergedLeaderServesUntilASoundNodeReturns() {
+  void divergedLeaderServesNothingIfNoSoundNodeIsUp() {
     cluster.follower(0).state().setDiverged(true);
     cluster.kill(1);
     cluster.run(2 * LINK_TIMEOUT_NANOS);
     diverge();
     cluster.run(20 * LINK_TIMEOUT_NANOS);
-    assertServes();
-
-    cluster.revive(1);
-    cluster.run(LINK_TIMEOUT_NANOS);
-    assertThat(cluster.leader.isFenced()).isTrue();
+    assertThat(cluster.invitations).isZero();
+    assertServesNothing();
   }
 
   @Test
-  void divergedLeaderServesOnceNoSoundNodeHasTakenOverInTime() {
+  void divergedLeaderServesNothingAfterFailedHandOvers() {
     diverge();
     cluster.run(13 * LINK_TIMEOUT_NANOS);
     assertThat(cluster.invitations).isEqualTo(3);
-    assertServes();
+    assertServesNothing();
   }
 
   @Test
@@ -130,6 +114,13 @@ final class DivergedNodeTest {
 
   private void diverge() {
     cluster.leader.setDiverged(true, cluster.nowNanos());
+  }
+
+  private void assertServesNothing() {
+    assertThat(cluster.leader.isFenced()).isTrue();
+    long version = cluster.leader.state().lastVersion();
+    cluster.write(1, LATE, put("b"));
+    assertThat(cluster.leader.state().lastVersion()).isEqualTo(version);
   }
 
   private void assertServes() {

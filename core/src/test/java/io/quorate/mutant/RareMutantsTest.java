@@ -635,15 +635,9 @@ final class RareMutantsTest {
           Mutant.of(
               "a leader that differs decides conditions before it hands over",
               "DivergedNodeTest#divergedLeaderDecidesNoWriteWhileASoundNodeCanLead",
-              "ClusterChangeSlot.java",
-              "isOccupied() || fenced",
-              "isOccupied()"),
-          Mutant.of(
-              "a leader that differs waits for a successor without limit",
-              "DivergedNodeTest#divergedLeaderServesOnceNoSoundNodeHasTakenOverInTime",
-              "DivergenceFence.java",
-              "inTime || slot.isOccupied()",
-              "true"),
+              "LeaderAvailability.java",
+              "slot.isOccupied() || isFenced()",
+              "slot.isOccupied()"),
           Mutant.of(
               "a leader that differs stays for its faster disk",
               "DivergedNodeTest#slowDiskIsBetterThanWrongData",

@@ -9,6 +9,7 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import org.jspecify.annotations.Nullable;
 
@@ -16,20 +17,37 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderAvailability {
 
   private final RoleManager roles;
+  private final NodeState state;
   private final ClusterChangeSlot slot;
   private final Follower follower;
 
-  public LeaderAvailability(RoleManager roles, ClusterChangeSlot slot, Follower follower) {
+  public LeaderAvailability(
+      RoleManager roles, NodeState state, ClusterChangeSlot slot, Follower follower) {
     this.roles = roles;
+    this.state = state;
     this.slot = slot;
     this.follower = follower;
   }
 
+  /**
+   * Whether this node leads, and knows that its data differs. It would return wrong values to
+   * confirmed reads, and decide conditions and increments by them. So it serves neither, even if no
+   * other node can take over.
+   *
+   * <p>The fence covers all keys. A verdict names only a few, and may come before the comparison
+   * has seen the rest.
+   */
+  public boolean isFenced() {
+    return state.isDiverged() && roles.current() instanceof LeaderRole;
+  }
+
+  private boolean holdsWrites() {
+    return slot.isOccupied() || isFenced();
+  }
+
   /** This node's leader role while it accepts writes; else null. */
   @Nullable Leader openLeader() {
-    return roles.current() instanceof LeaderRole leading
-            && leading.isServing()
-            && !slot.holdsWrites()
+    return roles.current() instanceof LeaderRole leading && leading.isServing() && !holdsWrites()
         ? leading.leader()
         : null;
   }
@@ -45,7 +63,7 @@ public final class LeaderAvailability {
   }
 
   private boolean mustWait(int writeQuorum, int zones, long nowNanos) {
-    return slot.holdsWrites()
+    return holdsWrites()
         || roles.isBecomingLeader(writeQuorum, zones, nowNanos)
         || awaitsElection()
         || awaitsContact(zones > 1 ? Followers.MAX : writeQuorum, nowNanos);
@@ -80,9 +98,9 @@ public final class LeaderAvailability {
   }
 
   Refusal notLeading() {
-    ServingState serving = roles.servingState();
+    ServingState serving = isFenced() ? ServingState.Basic.DIVERGED : roles.servingState();
     String reason =
-        slot.holdsWrites()
+        slot.isOccupied()
             ? "the leadership is being handed over"
             : "the leader is waiting for its followers";
     return new Refusal(Refusal.Kind.NOT_LEADING, serving.isServing() ? reason : serving.describe());

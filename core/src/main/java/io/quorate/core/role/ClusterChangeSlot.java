@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one pending change of leadership that this node has begun. Clients' writes wait while the
- * slot is occupied, and while the leader is fenced.
+ * slot is occupied.
  */
 public final class ClusterChangeSlot {
 
@@ -17,7 +17,6 @@ public final class ClusterChangeSlot {
   }
 
   private Kind pending = Kind.NONE;
-  private boolean fenced;
 
   public Kind pending() {
     return pending;
@@ -31,20 +30,6 @@ public final class ClusterChangeSlot {
   /** Whether the pending change holds writes. */
   public boolean isOccupied() {
     return isTaken() && pending != Kind.SWITCHOVER_CATCH_UP;
-  }
-
-  /** Whether this leader keeps confirmed reads and writes from data that is known to differ. */
-  public boolean isFenced() {
-    return fenced;
-  }
-
-  public void setFenced(boolean nowFenced) {
-    fenced = nowFenced;
-  }
-
-  /** Whether clients' writes wait. */
-  public boolean holdsWrites() {
-    return isOccupied() || fenced;
   }
 
   public void occupy(Kind change) {

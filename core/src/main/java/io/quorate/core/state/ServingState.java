@@ -21,7 +21,7 @@ public sealed interface ServingState {
     STEPPED_DOWN("this node no longer leads"),
     REMOVED("this node was removed from its cluster"),
     /** The node leads, but leaves confirmed reads to its successor. */
-    DIVERGED("this node's data differs from that of the majority, and another node is taking over"),
+    DIVERGED("this node's data differs from that of the majority, so another node must take over"),
     /** The node leads, but may not serve confirmed reads. */
     READ_LEASE_EXPIRED(
         "the lease has expired, because too few followers responded in time: another node may lead by now");
