@@ -35,6 +35,8 @@ public class TestNode implements NodeServices {
 
   private final Supplier<Store> store;
 
+  public volatile @Nullable String clusterId;
+
   /** Simulates work that the event loop does before {@link #readOnEventLoop} runs. */
   public Runnable beforeEventLoopRead = () -> {};
 
@@ -93,7 +95,7 @@ public class TestNode implements NodeServices {
 
   @Override
   public @Nullable String clusterId() {
-    return null;
+    return clusterId;
   }
 
   @Override

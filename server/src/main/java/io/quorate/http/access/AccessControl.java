@@ -39,6 +39,10 @@ public final class AccessControl {
       "; most HTTP clients drop it when a follower redirects them, so call the leader directly, or"
           + " add the header Follower-Writes: forward";
 
+  private static final String MISDIRECTED =
+      "a node of another cluster responds at the leader's NODE_URL; start the leader there, correct"
+          + " that URL, or promote another node";
+
   private final boolean unauthenticated;
   private final boolean hasClientTokens;
   private final BrowserPolicy browsers;
@@ -81,6 +85,11 @@ public final class AccessControl {
       exchange.respond(bodyFollows ? forbidden.closing() : forbidden);
       return true;
     }
+    if (isForAnotherCluster(exchange)) {
+      Response misdirected = exchange.refusal(Problem.of(ErrorCode.NOT_LEADING, MISDIRECTED));
+      exchange.respond(bodyFollows ? misdirected.closing() : misdirected);
+      return true;
+    }
     Permission needs = exchange.match().permission();
     if (unauthenticated) {
       if (needs == Permission.WRITE_KEYS) {
@@ -109,6 +118,19 @@ public final class AccessControl {
           .schedule(() -> exchange.respond(response), delayMillis, TimeUnit.MILLISECONDS);
     }
     return true;
+  }
+
+  /**
+   * Whether a follower of another cluster has forwarded the request, because this node has its
+   * leader's address. Serving it would confirm a write that the client's cluster never gets.
+   */
+  private boolean isForAnotherCluster(Exchange exchange) {
+    String sender = exchange.cluster();
+    if (sender == null || exchange.isPeerRequest()) {
+      return false;
+    }
+    String own = clusterId.get();
+    return own != null && !own.equals(sender);
   }
 
   private @Nullable String refusalWithoutTokens(Exchange exchange) {

@@ -312,7 +312,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       ForwardedRequest request = unsent.remove();
       sent.add(request);
       window.onSent(request);
-      open.send(request.beginAttempt(open.host()), this);
+      open.send(request.beginAttempt(open.host(), follower.node().clusterId()), this);
     }
   }
 

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -240,11 +241,18 @@ final class ForwardedRequest {
     release();
   }
 
-  /** Builds the request of an attempt that begins now. */
-  FullHttpRequest beginAttempt(String host) {
+  /**
+   * Builds the request of an attempt that begins now.
+   *
+   * @param clusterId lets a node of another cluster refuse the request; null if there is none yet
+   */
+  FullHttpRequest beginAttempt(String host, @Nullable String clusterId) {
     sentNanos = System.nanoTime();
     timeoutNanos = waited ? Math.max(0, Math.min(timeoutNanos, remainingNanos())) : timeoutNanos;
     FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
+    if (clusterId != null) {
+      request.headers().set(ClusterHeader.NAME, clusterId);
+    }
     if (body.length > SMALL_BODY_BYTES) {
       request.headers().set(HttpHeaderNames.CONNECTION, Formats.PROGRESS);
     }

@@ -86,6 +86,24 @@ final class ForwardToLeaderTest {
   }
 
   @Test
+  void leaderOfAnotherClusterServesNoForwardedRequest() throws IOException {
+    TestLeader stranger = new TestLeader(1);
+    stranger.node.clusterId = "00000000000000c2";
+    follower.node.clusterId = "00000000000000c1";
+    int strangerPort = loopback.serve(Loopback.server(HttpOptions.DEFAULT), stranger);
+    setLeaderUrl("http://127.0.0.1:" + strangerPort);
+
+    ReceivedResponse refused = call(port, "PUT", "/v1/kv/k", "v");
+    assertThat(refused.status()).isEqualTo(503);
+    assertThat(refused.text()).contains("another cluster", "not_applied");
+    assertThat(call(port, "GET", "/v1/kv/k", "").status()).isEqualTo(503);
+    assertThat(call(strangerPort, "GET", "/v1/kv/k", "").status()).isEqualTo(404);
+
+    stranger.node.clusterId = follower.node.clusterId;
+    assertThat(call(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(200);
+  }
+
+  @Test
   void responsesAreThoseOfTheLeader() throws IOException {
     List<String[]> requests =
         List.of(
