@@ -109,13 +109,13 @@ public final class Query {
     return find(name, 0) >= 0;
   }
 
-  /** Returns all parameter names except the known ones, undecoded. */
+  /** Returns all parameter names except the known ones, undecoded. An empty name is "=". */
   public List<String> namesExcept(List<String> known) {
     List<String> others = List.of();
     for (int pair = 0; pair < ends.length; pair++) {
-      if (nameEnds[pair] > start(pair) && !hasNameIn(pair, known)) {
+      if (ends[pair] > start(pair) && !hasNameIn(pair, known)) {
         others = others.isEmpty() ? new ArrayList<>() : others;
-        others.add(encodedName(pair));
+        others.add(nameEnds[pair] > start(pair) ? encodedName(pair) : "=");
       }
     }
     return others;
@@ -125,7 +125,7 @@ public final class Query {
   public Query with(QueryParameter name, String value) {
     StringBuilder copy = new StringBuilder();
     for (int pair = 0; pair < ends.length; pair++) {
-      if (nameEnds[pair] > start(pair) && !hasName(pair, name.text())) {
+      if (ends[pair] > start(pair) && !hasName(pair, name.text())) {
         copy.append(text, start(pair), ends[pair]).append('&');
       }
     }

@@ -27,6 +27,7 @@ final class UnusedOptionsTest {
     "PUT, /v1/kv/k?w=1&amp;ttl=30s, amp;ttl",
     "PUT, /v1/kv/k?ttl_if_new=30s, ttl_if_new",
     "PUT, /v1/kv/k?ttl:30s, ttl:30s",
+    "PUT, /v1/kv/k?=30s, =",
     "PUT, /v1/kv/k?ifmatch=1.1, ifmatch",
     "PUT, /v1/kv/k?dry_run=false, dry_run",
     "PUT, /v1/kv/k?consistency=local, consistency",
