@@ -61,7 +61,11 @@ public final class SnapshotAction implements Action {
             ? leader.servingState()
             : ServingState.Basic.SERVING;
     boolean leaderless = replica.node().isLeaderlessWithData();
-    if (!serving.isServing() && !leaderless) {
+    if (replica instanceof LeaderReplica leader
+        && leader.confirmedReadState() == ServingState.Basic.DIVERGED) {
+      // A backup of wrong values would pass verification, and replace a good one.
+      exchange.refuse(Problem.of(ErrorCode.NOT_LEADING, ServingState.Basic.DIVERGED.describe()));
+    } else if (!serving.isServing() && !leaderless) {
       exchange.refuse(
           Problem.of(ErrorCode.NOT_LEADING, "this leader cannot serve now: " + serving.describe()));
     } else if (replica instanceof FollowerReplica follower

@@ -62,6 +62,15 @@ final class SnapshotTest {
   }
 
   @Test
+  void leaderThatDiffersSendsNoSnapshot() {
+    TestLeader differing = new TestLeader(1);
+    differing.fenced = true;
+    ReceivedResponse refused = new Wire(differing).call("GET", "/v1/snapshot");
+    assertThat(refused.status()).isEqualTo(503);
+    assertThat(refused.text()).contains("data differs");
+  }
+
+  @Test
   void laterResponsesFollowTheSnapshot() {
     snapshot.part("a");
     CompletableFuture<ByteBuf> later = snapshot.later();
