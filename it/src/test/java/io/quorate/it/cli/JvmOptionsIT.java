@@ -78,6 +78,14 @@ final class JvmOptionsIT {
   }
 
   @Test
+  void emptyVariablesTakeTheDefaultsOfTheImage() throws IOException {
+    String script = Files.readString(Path.of("../docker/entrypoint"));
+    quorate.set("SCRIPT", script.replace("/opt/quorate/bin/quorate", "env #"));
+    assertThat(quorate.output("DATA_DIR= BIND_ADDRESS= sh -c \"$SCRIPT\" - node").lines())
+        .contains("DATA_DIR=/var/lib/quorate", "BIND_ADDRESS=0.0.0.0");
+  }
+
+  @Test
   void partlyInstalledLocaleKeepsArgumentsIntact() {
     quorate.output(
         "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX quorate token a read $'\\xc3\\xbc' | grep $'\\xc3\\xbc'");
