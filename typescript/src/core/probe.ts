@@ -87,7 +87,7 @@ export async function probe(
     // Seen from the client, as through a tunnel, a reported URL can lead to another cluster.
     if (expected && transport.hasToken && [200, 401].includes(reply.status)) {
       if (typeof expected.clusterId !== "string" || reply.json.cluster_id !== expected.clusterId) {
-        return new UnavailableError(`${url} is not known to be a node of this cluster, so it gets no token`);
+        return new RejectedError(`${url} is not known to be a node of this cluster, so it gets no token`);
       }
       if (reply.status === 401) {
         reply = await transport.send(url, STATUS, timeout, scope);

@@ -58,7 +58,8 @@ export class Search {
     if (this.#pending.size > 0) {
       reasons.push(`no response in time from ${[...this.#pending.keys()].join(" or ")}`);
     } else if (this.#failures.every((failure) => failure instanceof RejectedError)) {
-      throw new RejectedError(reasons.join("; "), { problem: first?.problem, cause: first?.cause });
+      const refusal = this.#failures.find((failure) => "status" in failure.problem) ?? first;
+      throw new RejectedError(reasons.join("; "), { problem: refusal?.problem, cause: refusal?.cause });
     }
     throw new UnavailableError(reasons.join("; "), { cause: first?.cause });
   }

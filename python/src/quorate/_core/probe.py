@@ -72,7 +72,7 @@ async def probe(
         # Seen from the client, as through a tunnel, a reported URL can lead to another cluster.
         if expected and transport.has_token and response.status in (200, 401):
             if not expected.is_cluster_of(response):
-                return UnavailableError(f"{endpoint} is not known to be a node of this cluster, so it gets no token")
+                return RejectedError(f"{endpoint} is not known to be a node of this cluster, so it gets no token")
             if response.status == 401:
                 response = await transport.send(endpoint, request, timeout)
     except NetworkError as error:

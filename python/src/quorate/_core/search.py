@@ -51,7 +51,8 @@ class Search:
         if len(self._failures) < len(self._probed):
             reasons.append("no response in time from " + " or ".join(sorted(map(str, self._probed))))
         elif all(isinstance(failure, RejectedError) for failure in self._failures):
-            raise RejectedError("; ".join(reasons), self._failures[0].problem)
+            problem = next((failure.problem for failure in self._failures if failure.problem), None)
+            raise RejectedError("; ".join(reasons), problem)
         raise UnavailableError("; ".join(reasons))
 
     def _start(self, nodes: Mapping[Endpoint, Identity | None]) -> None:
