@@ -25,7 +25,7 @@ class Outcomes(FakeNodeCase):
 
     def test_keep_on_an_absent_key_is_no_conflict(self) -> None:
         client = self.connect(problem(412), written())
-        with self.assertRaises(quorate.ConditionFailedError):
+        with self.assertRaisesRegex(quorate.ConditionFailedError, "no time to live to keep"):
             client.transact(lambda transaction: transaction.put("k", "v", ttl="keep"))
 
     def test_a_lost_read_of_a_batch_is_not_an_absent_key(self) -> None:

@@ -183,7 +183,11 @@ class Attempt implements Transaction {
         throw new ConflictError(key, writes.has(key), error);
       }
       await this.#commit(new Map()); // the function may have chosen the lifetime from a stale read
-      throw error;
+      if (error.code === "no_such_lease") {
+        throw error;
+      }
+      const message = `the key ${key} is absent or has expired, so there is no time to live to keep: give a ttl`;
+      throw new ConditionFailedError(message, { problem: error.problem });
     }
   }
 

@@ -94,7 +94,10 @@ class Attempt:
             if error.code != "no_such_lease" and not has_nothing_to_keep:
                 raise _ConflictError(key, key in writes) from None
             await self._commit({})  # the function may have chosen the lifetime from a stale read
-            raise
+            if error.code == "no_such_lease":
+                raise
+            message = f"the key {key} is absent or has expired, so there is no time to live to keep: give a ttl"
+            raise ConditionFailedError(message, error.problem) from None
 
     def _batch(self, writes: dict[str, Op]) -> list[Op]:
         batch = dict(writes)

@@ -173,7 +173,15 @@ public final class Transaction {
       // The function may have chosen the lifetime from a stale read. Otherwise no retry helps.
       writes.clear();
       execute(toBatch(), quorum);
-      throw failed;
+      if (failed.isLeaseMissing()) {
+        throw failed;
+      }
+      throw new ConditionFailedException(
+          "the key "
+              + key
+              + " is absent or has expired, so there is no time to live to keep; give a ttl",
+          failed.index(),
+          failed.code().orElse(null));
     }
   }
 

@@ -113,7 +113,8 @@ final class GraceTest extends AgainstFakeNode {
                       transaction.write(PUT.keepTtl());
                       return true;
                     }))
-        .isInstanceOf(ConditionFailedException.class);
+        .isInstanceOf(ConditionFailedException.class)
+        .hasMessageContaining("no time to live to keep");
     assertThat(node.requests()).hasSize(1);
   }
 }
