@@ -74,6 +74,14 @@ def error_of_a_registration_has_a_code(s: Stage) -> None:
 
 
 @scenario
+def error_of_an_ended_lease_has_a_code(s: Stage) -> None:
+    """A client that refuses a write by itself, because the lease has ended, gives the code that a node would."""
+    lease = s.client().lease("lease", LONG_TTL_MS).opened()
+    lease.close().succeeds()
+    expect_failure(lease.put("k", "v"), "condition_failed", "no_such_lease")
+
+
+@scenario
 def error_has_an_unknown_code(s: Stage) -> None:
     """The status decides whether to retry, and the caller gets the code as it is."""
     client = s.client()

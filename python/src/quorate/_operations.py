@@ -174,4 +174,4 @@ class Op:
         """The cluster knows a lease only by its name, which another lease may have taken."""
         if self._lease and self._lease._has_ended():
             message = f"the lease {self._lease.key} has ended: create a new one"
-            raise ConditionFailedError(message, {"item": position + 1, "code": "no_such_lease"})
+            raise ConditionFailedError(message, {"item": position + 1, "code": "no_such_lease", "no_such_lease": True})

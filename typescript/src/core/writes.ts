@@ -123,7 +123,7 @@ export class Write {
   #checkLeases(): void {
     for (const [position, item] of this.items.entries()) {
       if (item.hasLeaseEnded?.()) {
-        const problem = { item: position + 1, code: "no_such_lease" };
+        const problem = { item: position + 1, code: "no_such_lease", no_such_lease: true };
         throw new ConditionFailedError(`the lease ${item.lease} has ended: create a new one`, { problem });
       }
     }
