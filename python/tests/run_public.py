@@ -1,6 +1,6 @@
 """Runs those tests of a folder that use only the public API: `run_public.py FOLDER [PATTERN]`.
 
-ReleasedProgramsIT runs the tests of earlier releases with this. A test's fixture may shorten a private pause. The test
+ReleasedProgramsIT runs the tests of the last release with this. A test's fixture may shorten a private pause. The test
 is left out once that name is gone.
 """
 

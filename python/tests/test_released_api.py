@@ -1,4 +1,4 @@
-"""What programs for release 1.2 may rely on."""
+"""What programs for the last release may rely on."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param zones the zones that have a voter, in the order of their names
  * @param problems what an operator should fix
  * @param uninspected the IDs of running voters whose own problems were requested, but are unknown:
- *     the client cannot reach them, or their release reports none
+ *     the client cannot reach them
  */
 public record ClusterStatus(
     List<Node> nodes,

@@ -86,11 +86,7 @@ final class StatusParser {
   }
 
   private static List<String> uninspected(List<Node> nodes, List<NodeReport> reports) {
-    List<String> inspected =
-        reports.stream()
-            .filter(node -> node.status().isArray("health"))
-            .map(NodeReport::id)
-            .toList();
+    List<String> inspected = reports.stream().map(NodeReport::id).toList();
     return nodes.stream()
         .filter(node -> node.downtime().isEmpty() && !node.role().equals("learner"))
         .filter(node -> !node.state().equals(STARTING))

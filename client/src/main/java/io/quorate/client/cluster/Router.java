@@ -227,7 +227,7 @@ public final class Router {
         node.status().getBoolean("transactions", false) || (acceptsTransactions && !route.leader());
     acceptsLists = node.status().getBoolean("write_lists", false);
     boolean wasProvisional = toLeader.getAndSet(route) != null && provisional;
-    provisional = !route.leader() || (!acceptsSequences && node.status().has("sequenced_writes"));
+    provisional = !route.leader() || !acceptsSequences;
     long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();
     refreshNanos = provisional ? Math.min(backoffNanos, REFRESH.toNanos()) : REFRESH.toNanos();
     if (route.leader()) {
