@@ -188,6 +188,13 @@ final class PageIT {
     edit("Discard them", "Read revision");
     browser.awaitText("#earlier-values", "had a time to live");
     edit("Put back", "it never expires");
+    edit("View", "This is the value of revision");
+    edit("Write", "it never expires");
+    client.put("app/lock", "renewed", "ttl=1h");
+    edit("Read", "which expires");
+    client.put("app/lock", "permanent", "");
+    write("Write", "Not written: the key has changed");
+    edit("Overwrite it", "it never expires");
     assertThat(client.value("app/lock", "")).contains("permanent");
 
     browser.click("#path a");

@@ -41,6 +41,8 @@ export class KeyEditor {
     this.seen = null;
     /** The earlier value that was put into the field, which is no edit of the user's; null if there is none. */
     this.viewed = null;
+    /** The entry or earlier value from which the text comes; null if the user has begun a new one. */
+    this.source = null;
     this.key = element('input', { placeholder: 'key', 'aria-label': 'Key', oninput: () => this.rename() });
     this.key.addEventListener('keydown', event => event.key === 'Enter' && this.readUnlessEdited());
     /** The text of the key's field, with any line breaks that the field cannot hold. */
@@ -56,7 +58,7 @@ export class KeyEditor {
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.readUnlessEdited())),
       this.value.element,
       element('div', { class: 'row' },
-        guard.protect(this.action('Write', key => this.write(key, this.seenOf(key)), 'main')),
+        guard.protect(this.action('Write', key => this.writeText(key, this.seenOf(key)), 'main')),
         guard.protect(this.action('Delete', key => this.confirmDelete(key)))),
       this.feedback,
       this.choices);
@@ -100,6 +102,7 @@ export class KeyEditor {
 
   rename() {
     this.name = this.key.value;
+    this.source = null;
     this.selected('');
     this.earlier.clear();
     this.report('');
@@ -150,7 +153,7 @@ export class KeyEditor {
   }
 
   load(entry) {
-    this.seen = entry;
+    this.seen = this.source = entry;
     this.viewed = null;
     this.value.load(entry);
   }
@@ -158,25 +161,33 @@ export class KeyEditor {
   /** Shows an earlier value. A write still depends on the revision that the user has read. */
   view(write) {
     this.value.propose(write);
+    this.source = write;
     this.viewed = this.value.content();
     this.report(`This is the value of revision ${revisionOf(write)}. Read shows the current one.`);
     this.key.scrollIntoView({ block: 'nearest' });
   }
 
-  /** A value that once expired by itself, such as a lock, never becomes permanent without the user's consent. */
   async putBack(key, earlier) {
     const replaced = this.seenOf(key);
     const keptExpiry = replaced && expiryOf(replaced);
     const effect = `“${key}” will get the value of revision ${revisionOf(earlier)} again${keptExpiry ? `, and still expire ${keptExpiry}` : ''}.`;
-    const run = () => {
+    await this.unlessExpiryIsLost(earlier, replaced, () => {
       this.view(earlier);
       return this.write(key, replaced, effect, bytesOf(earlier));
-    };
+    });
+  }
+
+  writeText(key, replaced) {
+    return this.unlessExpiryIsLost(this.source, replaced, () => this.write(key, replaced));
+  }
+
+  /** A value that once expired by itself, such as a lock, never becomes permanent without the user's consent. */
+  async unlessExpiryIsLost(source, replaced, run) {
     if (guard.blocks(this.choices)) {
       this.report('');
-    } else if (expiryOf(earlier) && !keptExpiry) {
-      this.report(`That value had ${earlier.lease == null ? 'a time to live' : 'a lease'}. If you put it back, it never expires.`, '',
-        this.action('Put it back without expiry', run, 'bad'), button('Cancel', () => this.report('')));
+    } else if (source && expiryOf(source) && !(replaced && expiryOf(replaced))) {
+      this.report(`That value had ${source.lease == null ? 'a time to live' : 'a lease'}. If you write it now, it never expires.`, '',
+        this.action('Write it without expiry', run, 'bad'), button('Cancel', () => this.report('')));
       this.choices.scrollIntoView({ block: 'nearest' });
     } else {
       await run();
@@ -205,7 +216,7 @@ export class KeyEditor {
     const response = await request('PUT', keyPath(key) + query, bytes, condition);
     const { ok, status, json } = response;
     if (ok) {
-      this.seen = { key, value: isBase64 ? undefined : text, expires_at_ms: replaced?.expires_at_ms, lease: replaced?.lease, ...json };
+      this.seen = this.source = { key, value: isBase64 ? undefined : text, expires_at_ms: replaced?.expires_at_ms, lease: replaced?.lease, ...json };
       this.value.markSaved({ text, isBase64 });
       this.report(`${json.acks > 0 ? `Confirmed by ${counted(json.acks, 'follower')}` : 'Written at the leader'} as ${describeEntry(this.seen)}.`, 'good');
       this.earlier.show(key, this.seen);
@@ -222,7 +233,7 @@ export class KeyEditor {
     const { ok, status, json, problem } = await readNewest(keyPath(key));
     if (ok) {
       this.report(`Not written: the key ${replaced ? 'has changed to' : 'already exists, with'} ${describeEntry(json)}.`, 'bad',
-        this.action('Load that value', () => this.read(key)), this.action('Overwrite it', () => this.write(key, json)));
+        this.action('Load that value', () => this.read(key)), this.action('Overwrite it', () => this.writeText(key, json)));
     } else if (status === 404) {
       this.report('Not written: the key has expired or was deleted.', 'bad', this.action('Create it without expiry', () => this.write(key, null)));
     } else {
