@@ -10,18 +10,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The tests of releases that must fail today, because they demand a wrong result. An entry has two
- * lines. Empty lines and those that begin with # are ignored.
+ * The tests of releases that must fail today, because they demand a wrong result, or imitate or
+ * provide for a node that is no longer supported. An entry has two lines. Empty lines and those
+ * that begin with # are ignored.
  *
  * <pre>
  * V1_6 | the suite | the test
  *   Wrong result: what the release did.
+ * V1_6 | the suite | another test
+ *   Unsupported node: what sets it apart from a real node of the release.
  * </pre>
  */
 final class AcceptedDifferences {
   static final Path FILE = Path.of("accepted-differences.txt");
 
-  private static final String REASON = "  Wrong result: ";
+  private static final List<String> REASONS = List.of("  Wrong result: ", "  Unsupported node: ");
 
   private record Entry(Release release, String suite, String test) {}
 
@@ -32,10 +35,12 @@ final class AcceptedDifferences {
         text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
     for (int index = 0; index < lines.size(); index += 2) {
       String[] fields = lines.get(index).split(" \\| ", 3);
-      boolean hasReason = index + 1 < lines.size() && lines.get(index + 1).startsWith(REASON);
+      boolean hasReason =
+          index + 1 < lines.size() && REASONS.stream().anyMatch(lines.get(index + 1)::startsWith);
       if (fields.length < 3 || !hasReason) {
         throw new IllegalArgumentException(
-            "give a release, a suite, a test and the wrong result: " + lines.get(index));
+            "give a release, a suite, a test, and the wrong result or the unsupported node: "
+                + lines.get(index));
       }
       entries.add(new Entry(Release.valueOf(fields[0]), fields[1], fields[2]));
     }

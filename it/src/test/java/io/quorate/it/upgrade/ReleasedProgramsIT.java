@@ -68,7 +68,7 @@ final class ReleasedProgramsIT {
   }
 
   @Test
-  void acceptedDifferenceNeedsAWrongResultAndAFailingTest() {
+  void acceptedDifferenceNeedsAReasonAndAFailingTest() {
     String entry = LAST + " | Java tests | a test\n";
     assertThatThrownBy(() -> new AcceptedDifferences(entry))
         .hasMessageContaining("the wrong result");

@@ -28,6 +28,7 @@ record Workspace(Path root, String classPath, Path pythonPath) {
   static Workspace withTodaysClients(Release release, Path root) throws IOException {
     Workspace workspace = new Workspace(root, TODAYS_CLASS_PATH, Python.PROJECT.resolve("src"));
     workspace.export(release);
+    workspace.addCodesToFakeNodes();
     if (workspace.hasTypeScript()) {
       Files.delete(root.resolve("typescript/package.json"));
       Files.copy(
@@ -53,6 +54,19 @@ record Workspace(Path root, String classPath, Path pythonPath) {
     if (hasTypeScript()) {
       linkTodays("node_modules");
     }
+  }
+
+  /** The shared fakes of 1.6 omit the code with which its real nodes report an absent key. */
+  private void addCodesToFakeNodes() throws IOException {
+    insert(
+        "client/src/test/java/io/quorate/client/ManualNode.java",
+        "'detail':'no such key'",
+        ",'code':'no_such_key'");
+    insert("python/tests/support/fake_node.py", "detail=\"no such key\"", ", code=\"no_such_key\"");
+  }
+
+  private void insert(String path, String after, String text) throws IOException {
+    write(path, Files.readString(root.resolve(path)).replace(after, after + text));
   }
 
   private void linkTodays(String folder) throws IOException {
