@@ -19,35 +19,38 @@ final class Differences {
 
   /**
    * Describes each failure that is not accepted, and each accepted one that is gone. A released
-   * test cannot be repaired if it is flaky, so a failed test gets a second run in which to pass.
+   * test cannot be repaired if it is flaky, so each unexpected result gets a second run.
    *
    * @param rerun as {@link Suite#rerun}
    */
   List<String> find(Results first, Function<Set<String>, Results> rerun) {
     System.out.println(
         label + ": " + first.passed().size() + " passed, failed: " + first.failed().keySet());
-    Map<String, String> found = unacceptedFailures(first);
-    Results whole = first;
+    Map<String, String> found = unexpected(first);
     if (found.containsKey(Results.WHOLE_SUITE)) {
-      whole = rerun.apply(Set.of());
-      found = unacceptedFailures(whole);
+      found = unexpected(rerun.apply(Set.of()));
     } else if (!found.isEmpty()) {
       Results second = rerun.apply(Set.copyOf(found.keySet()));
-      found.keySet().removeIf(test -> second.passed().contains(test));
-    }
-    for (String test : accepted) {
-      if (!whole.failed().containsKey(test)) {
-        found.put(test, "no longer fails: remove it from " + AcceptedDifferences.FILE);
-      }
+      found.keySet().removeIf(test -> isExpected(test, second));
     }
     return found.entrySet().stream()
         .map(test -> label + " | " + test.getKey() + "\n" + test.getValue())
         .toList();
   }
 
-  private Map<String, String> unacceptedFailures(Results results) {
-    Map<String, String> failed = new TreeMap<>(results.failed());
-    failed.keySet().removeAll(accepted);
-    return failed;
+  private Map<String, String> unexpected(Results results) {
+    Map<String, String> found = new TreeMap<>(results.failed());
+    for (String test : accepted) {
+      if (found.remove(test) == null) {
+        found.put(test, "no longer fails: remove it from " + AcceptedDifferences.FILE);
+      }
+    }
+    return found;
+  }
+
+  private boolean isExpected(String test, Results results) {
+    return accepted.contains(test)
+        ? results.failed().containsKey(test)
+        : results.passed().contains(test);
   }
 }

@@ -61,8 +61,9 @@ final class ReleasedProgramsIT {
     Workspace changed = new Workspace(today.root(), today.classPath(), planted);
     Suite suite = new ReleasedTests(changed).pythonTests("test_transactions.py");
     String url = nodes.processes(ClusterPlan.of(0)).leader().url();
+    var differences = new Differences(LAST, suite.name(), new AcceptedDifferences(""));
 
-    assertThat(start(suite, url).join().get())
+    assertThat(differences.find(suite.run().apply(url), failed -> suite.rerun().apply(url, failed)))
         .hasSize(2)
         .allMatch(difference -> difference.contains("keeps_the_ttl"));
   }
@@ -77,6 +78,8 @@ final class ReleasedProgramsIT {
     assertThat(new Differences(LAST, "Java tests", one).find(allPass, failed -> allPass))
         .isNotEmpty()
         .allMatch(difference -> difference.contains("no longer fails"));
+    Results fails = new Results(Set.of(), Map.of("a test", "why"));
+    assertThat(new Differences(LAST, "Java tests", one).find(allPass, failed -> fails)).isEmpty();
   }
 
   @Test

@@ -56,13 +56,14 @@ record Workspace(Path root, String classPath, Path pythonPath) {
     }
   }
 
-  /** The shared fakes of 1.6 omit the code with which its real nodes report an absent key. */
+  /** The shared fakes of 1.6 omit codes that its real nodes send. */
   private void addCodesToFakeNodes() throws IOException {
     insert(
         "client/src/test/java/io/quorate/client/ManualNode.java",
         "'detail':'no such key'",
         ",'code':'no_such_key'");
     insert("python/tests/support/fake_node.py", "detail=\"no such key\"", ", code=\"no_such_key\"");
+    insert("conformance/scenarios/caches.py", "0 of 1 follower", "\\ncode: held_back");
   }
 
   private void insert(String path, String after, String text) throws IOException {
