@@ -255,6 +255,7 @@ public final class FakeNode implements AutoCloseable {
             + incarnation
             + "\",\"leader\":\"http://127.0.0.1:1\",\"transport\":\"nio\",\"min_delay_ms\":0.1,"
             + "\"max_delay_ms\":1,\"last_version\":0,\"min_write_quorum\":1,"
+            + "\"min_write_quorum_mode\":\"fixed\","
             + completions.get()
             + members
             + "\"followers\":["

@@ -35,6 +35,7 @@ final class ProcessLogTest {
             err,
             Map.of(
                 "NODE_ID", "n0:1",
+                "BIND_ADDRESS", "127.0.0.1",
                 "DATA_DIR", directory.resolve("disk").toString(),
                 "LOG_FORMAT", "json"));
     untilItLeads(node, err);

@@ -213,7 +213,8 @@ final class FormatUpgradeTest {
   @Tag("slow")
   void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne(Seal seal) throws Exception {
     int torn = 0;
-    for (int seed = 0; seed < 2_000; seed++) {
+    // About one seed in 600 tears the identity.
+    for (int seed = 0; seed < 10_000; seed++) {
       MemoryStorage disk = directoryOf(6, seed);
       Log log = openAndFill(disk, seal);
       disk.crashAfter(seed % 10);

@@ -17,7 +17,8 @@ final class NodeStatusTest {
   private static final String LEADER =
       """
       {"id":"a:1","role":"leader","incarnation":"i1","epoch":1,"leader":null,"transport":"epoll",
-       "min_delay_ms":0.1,"max_delay_ms":1,"last_version":3,"min_write_quorum":2,"new":[[1],null],
+       "min_delay_ms":0.1,"max_delay_ms":1,"last_version":3,"min_write_quorum":2,
+       "min_write_quorum_mode":"fixed","new":[[1],null],
        "completions":[{"w":2,"writes":9,"followers":[{"count":9,"id":"b:2"}]}],
        "followers":[{"id":"b:2","url":"http://b:2","state":"probing","acknowledged_version":0,
          "injected_delay_error_us":{"count":12,"p50":3.5,"p99":70,"max":81},

@@ -55,7 +55,8 @@ final class ReportedFollowersTest {
     String json =
         """
         {"id":"a","incarnation":"1","role":"leader","cluster_id":"own","transport":"nio",
-         "min_delay_ms":0,"max_delay_ms":0,"last_version":0,"min_write_quorum":1,"followers":[
+         "min_delay_ms":0,"max_delay_ms":0,"last_version":0,"min_write_quorum":1,
+         "min_write_quorum_mode":"fixed","followers":[
           {"id":"b","url":"FIRST","state":"streaming","acknowledged_version":0},
           {"id":"c","url":"SECOND","state":"streaming","acknowledged_version":0}]}
         """

@@ -110,7 +110,7 @@ final class LeaderSearchTest {
         """
     {"id": "f", "role": "follower", "incarnation": "f", "leader": "%s", "leader_url": "%s",
      "transport": "nio", "min_delay_ms": 0, "max_delay_ms": 0, "last_version": 0,
-     "min_write_quorum": 1}
+     "min_write_quorum": 1, "min_write_quorum_mode": "fixed"}
     """,
         leaderId,
         leaderUrl);
@@ -121,7 +121,8 @@ final class LeaderSearchTest {
         Locale.ROOT,
         """
     {"id": "%s", "role": "leader", "incarnation": "%s", "serving": true, "transport": "nio",
-     "min_delay_ms": 0, "max_delay_ms": 0, "last_version": 0, "min_write_quorum": 1, "followers": []}
+     "min_delay_ms": 0, "max_delay_ms": 0, "last_version": 0, "min_write_quorum": 1,
+     "min_write_quorum_mode": "fixed", "followers": []}
     """,
         id,
         incarnation);
