@@ -7,6 +7,7 @@ import io.quorate.cluster.Failover;
 import io.quorate.cluster.Identity;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -54,7 +55,8 @@ public final class LoopbackFollower {
                 limits,
                 now -> 0,
                 () -> 1,
-                ""),
+                "",
+                ClientAccess.UNSPECIFIED),
             Credentials.UNSECURED,
             Failover.configured(false),
             new NodeState(1 << 20),

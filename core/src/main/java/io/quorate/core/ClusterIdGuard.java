@@ -84,7 +84,8 @@ public final class ClusterIdGuard {
         roles.current() instanceof LeaderRole leading
             && leading.isServing()
             && leading.leader().contact().readableUntilNanos() > nowNanos;
-    return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
+    return new ClusterHeader(
+        requestIdentity(), enteredEpoch(), unchallenged, to, settings.clientAccess());
   }
 
   /** A candidate sends the identity of the first cluster that responds, so it never mixes two. */
@@ -102,8 +103,8 @@ public final class ClusterIdGuard {
   public ClusterHeader responseHeader() {
     boolean free = !settings.durable() && state.isEmpty() && !roles.current().isLeader();
     return free
-        ? ClusterHeader.of(ClusterIdentity.NONE)
-        : new ClusterHeader(stored.get(), enteredEpoch(), false, "");
+        ? new ClusterHeader(ClusterIdentity.NONE, 0, false, "", settings.clientAccess())
+        : new ClusterHeader(stored.get(), enteredEpoch(), false, "", settings.clientAccess());
   }
 
   private long enteredEpoch() {
@@ -215,7 +216,10 @@ public final class ClusterIdGuard {
    */
   public @Nullable String checkResponse(int peer, ClusterHeader theirs, Reply reply) {
     String conflict =
-        ClusterConflict.of(theirs, new ClusterHeader(requestIdentity(), enteredEpoch(), false, ""));
+        ClusterConflict.of(
+            theirs,
+            new ClusterHeader(
+                requestIdentity(), enteredEpoch(), false, "", settings.clientAccess()));
     if (conflict != null) {
       return conflict;
     }

@@ -8,6 +8,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
@@ -55,7 +56,8 @@ final class BusyFollowerTest {
             new TestLimits().window(100, WINDOW_BYTES).linkTimeoutNanos(TIMEOUT_NANOS).make(),
             Cores.WALL,
             () -> Cores.LEADERSHIP_ID,
-            "");
+            "",
+            ClientAccess.UNSPECIFIED);
     node = new Node(settings, state, new NoOpOutbox(), () -> {}, 0);
     node.start(0);
     state.voteFor(FIRST);

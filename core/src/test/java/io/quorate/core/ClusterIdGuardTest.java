@@ -7,6 +7,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.HeartbeatReply;
@@ -42,7 +43,8 @@ final class ClusterIdGuardTest {
             new TestLimits().make(),
             Cores.WALL,
             () -> 99,
-            "");
+            "",
+            ClientAccess.UNSPECIFIED);
     Node node = new Node(settings, state, new NoOpOutbox(), () -> {}, 0);
     node.start(0);
     node.tick(0);
@@ -67,7 +69,9 @@ final class ClusterIdGuardTest {
   @Test
   void newClusterDoesNotAdoptTheIdOfADisconnectedNode() {
     Node node = startFirstNode();
-    var foreign = new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "");
+    var foreign =
+        new ClusterHeader(
+            new ClusterIdentity(7, 0, null, 0), 3, false, "", ClientAccess.UNSPECIFIED);
     var reply =
         new HeartbeatReply(
             Reply.Verdict.ACCEPTED,

@@ -5,6 +5,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
 import io.quorate.core.message.Acknowledgement;
@@ -137,7 +138,8 @@ public final class Cores {
         limits,
         WALL,
         () -> LEADERSHIP_ID,
-        "");
+        "",
+        ClientAccess.UNSPECIFIED);
   }
 
   /** The node's leader role; throws if the node does not lead. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.LeaderHeartbeat;
@@ -48,7 +49,8 @@ final class SettingsMismatchTest {
               LIMITS,
               Cores.WALL,
               () -> 99,
-              ""),
+              "",
+              ClientAccess.UNSPECIFIED),
           state,
           new NoOpOutbox(),
           () -> {},

@@ -9,6 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.state.AvailabilitySettings;
@@ -56,7 +57,8 @@ final class StartOnAFullDiskTest {
             LIMITS,
             Cores.WALL,
             () -> 22,
-            "");
+            "",
+            ClientAccess.UNSPECIFIED);
     Node node = new Node(settings, state, heartbeats, () -> {}, 0);
     node.start(0);
     return node;

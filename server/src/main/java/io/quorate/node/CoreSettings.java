@@ -3,8 +3,10 @@ package io.quorate.node;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.WallClock;
+import io.quorate.log.storage.UnsecuredStart;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.replication.api.Role;
 import java.security.SecureRandom;
@@ -46,7 +48,17 @@ final class CoreSettings {
         config.limits(),
         wall,
         random::nextLong,
-        config.zone());
+        config.zone(),
+        clientAccess(config));
+  }
+
+  private static ClientAccess clientAccess(NodeConfig config) {
+    if (config.credentials().accounts() != null) {
+      return ClientAccess.SECURED;
+    }
+    return config.unsecuredStart() == UnsecuredStart.REFUSE
+        ? ClientAccess.UNAUTHENTICATED
+        : ClientAccess.UNSPECIFIED;
   }
 
   /** The initial membership, with the leader first. */

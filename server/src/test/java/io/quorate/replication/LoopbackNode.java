@@ -23,6 +23,7 @@ import io.quorate.cluster.Identity;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -176,7 +177,8 @@ final class LoopbackNode {
                 LIMITS,
                 nowNanos -> System.currentTimeMillis(),
                 random::nextLong,
-                ""),
+                "",
+                ClientAccess.UNSPECIFIED),
             Credentials.UNSECURED,
             Failover.configured(false),
             new NodeState(1 << 20),

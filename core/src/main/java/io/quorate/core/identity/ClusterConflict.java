@@ -12,6 +12,14 @@ public final class ClusterConflict {
   public static @Nullable String of(ClusterHeader node, ClusterHeader other) {
     ClusterIdentity its = node.identity();
     ClusterIdentity theirs = other.identity();
+    if (wouldExpose(node, other)) {
+      return "has no AUTH_FILE, so it would serve a secured cluster's data to anybody:"
+          + " restore its security settings, or set UNSECURED_START=allow";
+    }
+    if (wouldExpose(other, node)) {
+      return "is secured, and gives its data to no empty node without AUTH_FILE:"
+          + " restore that node's security settings, or set UNSECURED_START=allow there";
+    }
     if ((its.id() != 0 && its.id() == theirs.id()) || node.isBlank() || other.isBlank()) {
       return null;
     }
@@ -43,6 +51,16 @@ public final class ClusterConflict {
     return theirs.backup() == null
         ? "was restored from a backup, unlike its peer: restore all nodes from the same file, or none"
         : "was restored from another backup: restore all nodes from the same file";
+  }
+
+  /**
+   * Whether a secured node would fill an empty one that serves anybody. A node with data is
+   * accepted, so that a running cluster can be secured node by node.
+   */
+  private static boolean wouldExpose(ClusterHeader empty, ClusterHeader source) {
+    return empty.clientAccess() == ClientAccess.UNAUTHENTICATED
+        && empty.isBlank()
+        && source.clientAccess() == ClientAccess.SECURED;
   }
 
   /** Whether the node joined the restored cluster while it ran a release that stores no ID. */

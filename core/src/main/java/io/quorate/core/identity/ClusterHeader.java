@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * <pre>
  *  ID [;proposed=EPOCH] [;backup=LEADERSHIP_ID;revision=EPOCH.VERSION] [;first=EPOCH]
- *     [;entered=EPOCH] [;serving=1] [;to=URL]
+ *     [;entered=EPOCH] [;serving=1] [;secured=1 | ;unauthenticated=1] [;to=URL]
  * </pre>
  *
  * IDs are hexadecimal, and epochs decimal.
@@ -21,13 +21,17 @@ import java.util.Optional;
  * @param to the URL by which a request's sender knows the receiver; empty in a response
  */
 public record ClusterHeader(
-    ClusterIdentity identity, long enteredEpoch, boolean serving, String to) {
+    ClusterIdentity identity,
+    long enteredEpoch,
+    boolean serving,
+    String to,
+    ClientAccess clientAccess) {
 
   public static final String NAME = "quorate-cluster";
 
   /** A header with only the identity. */
   public static ClusterHeader of(ClusterIdentity identity) {
-    return new ClusterHeader(identity, 0, false, "");
+    return new ClusterHeader(identity, 0, false, "", ClientAccess.UNSPECIFIED);
   }
 
   /** Parses a header value; empty if it is malformed. */
@@ -60,10 +64,20 @@ public record ClusterHeader(
               identity,
               epoch(fields, "entered"),
               fields.containsKey("serving"),
-              fields.getOrDefault("to", "")));
+              fields.getOrDefault("to", ""),
+              clientAccess(fields)));
     } catch (NumberFormatException malformed) {
       return Optional.empty();
     }
+  }
+
+  private static ClientAccess clientAccess(Map<String, String> fields) {
+    if (fields.containsKey("secured")) {
+      return ClientAccess.SECURED;
+    }
+    return fields.containsKey("unauthenticated")
+        ? ClientAccess.UNAUTHENTICATED
+        : ClientAccess.UNSPECIFIED;
   }
 
   private static long epoch(Map<String, String> fields, String name) {
@@ -82,6 +96,8 @@ public record ClusterHeader(
     append(text, "first", identity.firstEpoch());
     append(text, "entered", enteredEpoch);
     append(text, "serving", serving ? 1 : 0);
+    append(text, "secured", clientAccess == ClientAccess.SECURED ? 1 : 0);
+    append(text, "unauthenticated", clientAccess == ClientAccess.UNAUTHENTICATED ? 1 : 0);
     return to.isEmpty() ? text.toString() : text + ";to=" + to;
   }
 

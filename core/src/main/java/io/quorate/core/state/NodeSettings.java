@@ -2,6 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,4 +38,5 @@ public record NodeSettings(
     LeaderLimits limits,
     WallClock wall,
     LongSupplier ids,
-    String zone) {}
+    String zone,
+    ClientAccess clientAccess) {}

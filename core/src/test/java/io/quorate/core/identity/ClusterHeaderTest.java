@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Revision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterHeaderTest {
@@ -14,11 +15,18 @@ final class ClusterHeaderTest {
 
   @Test
   void textHasAllFieldsAndUnknownOnesAreIgnored() {
-    var header = new ClusterHeader(RESTORED, 900, true, "http://n1:8080");
+    var header = new ClusterHeader(RESTORED, 900, true, "http://n1:8080", ClientAccess.UNSPECIFIED);
     String text =
         "fffffffffffffffe;proposed=900;backup=ab;revision=3.40;first=800;entered=900;serving=1;to=http://n1:8080";
     assertThat(header.text()).isEqualTo(text);
     assertThat(ClusterHeader.parse(text + ";later=1")).contains(header);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void clientAccessSurvivesTheText(ClientAccess access) {
+    var header = new ClusterHeader(RESTORED, 900, true, "http://n1:8080", access);
+    assertThat(ClusterHeader.parse(header.text())).contains(header);
   }
 
   @ParameterizedTest

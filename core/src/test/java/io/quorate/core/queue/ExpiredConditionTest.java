@@ -17,6 +17,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
@@ -67,7 +68,8 @@ final class ExpiredConditionTest {
             limits,
             new SuspendedClock(),
             () -> Cores.LEADERSHIP_ID,
-            "");
+            "",
+            ClientAccess.UNSPECIFIED);
     node = new Node(settings, state, new NoOpOutbox(), () -> {}, 0);
     node.start(0);
     node.tick(0);

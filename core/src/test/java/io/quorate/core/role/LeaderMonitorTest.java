@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeSettings;
@@ -30,7 +31,8 @@ final class LeaderMonitorTest {
               new TestLimits().make(),
               Cores.WALL,
               () -> 22,
-              ""));
+              "",
+              ClientAccess.UNSPECIFIED));
 
   @Test
   void distantLeadersClosedConnectionStartsOneEarlyPreVote() {

@@ -11,6 +11,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
@@ -86,7 +87,8 @@ final class ClusterClockTest {
             LIMITS,
             machine,
             () -> 7,
-            "");
+            "",
+            ClientAccess.UNSPECIFIED);
     Node node = Cores.start(settings, new NoOpOutbox());
     node.tick(0);
     return node;

@@ -8,6 +8,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.ZoneSettings;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.kv.WriteResult;
@@ -74,7 +75,8 @@ final class StoryNode implements Waiter {
             limits,
             nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
             story::nextId,
-            story.zones.getOrDefault(name, ""));
+            story.zones.getOrDefault(name, ""),
+            ClientAccess.UNSPECIFIED);
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
         durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());

@@ -8,8 +8,11 @@ import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.PortBlock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +80,47 @@ final class DefaultsIT {
             assertThat(directory.resolve("1.log"))
                 .content()
                 .contains("set DATA_DIR=none on this node"));
+  }
+
+  @Test
+  void emptyNodeWithoutAuthFileGetsNoDataOfASecuredCluster() throws IOException {
+    String clusterToken = "0123456789abcdef0123";
+    Path accounts =
+        Files.writeString(
+            directory.resolve("clients"), "app sha256:" + "0".repeat(64) + " write\n");
+    start(
+        Jars.SERVER,
+        Map.of(
+            "ROLE",
+            "leader",
+            "PORT",
+            Integer.toString(port),
+            "BIND_ADDRESS",
+            "127.0.0.1",
+            "FOLLOWER_URLS",
+            url(port + 1),
+            "AUTH_FILE",
+            accounts.toString(),
+            "CLUSTER_TOKEN",
+            clusterToken));
+    Map<String, String> follower =
+        new HashMap<>(Map.of("PORT", Integer.toString(port + 1), "CLUSTER_TOKEN", clusterToken));
+    Process refused = start(Jars.SERVER, follower);
+
+    Eventually.asserted(
+        () ->
+            assertThat(directory.resolve("1.log"))
+                .content()
+                .contains("has no AUTH_FILE", "UNSECURED_START=allow"));
+    NodeClient client = new NodeClient(url(port + 1));
+    assertThat(client.request("/v1/kv?consistency=local").status()).isEqualTo(503);
+
+    Launcher.killTree(refused);
+    refused.onExit().join();
+    follower.put("UNSECURED_START", "allow");
+    start(Jars.SERVER, follower);
+    Eventually.asserted(
+        () -> assertThat(client.request("/v1/kv?consistency=local").status()).isEqualTo(200));
   }
 
   private Process startNode(int at) {

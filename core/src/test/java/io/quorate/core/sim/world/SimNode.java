@@ -10,6 +10,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.election.ElectionSettings;
+import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.LeaderHeartbeat;
@@ -328,7 +329,8 @@ public final class SimNode implements Outbox {
         world.plan.limits(),
         wall,
         ids,
-        zone());
+        zone(),
+        ClientAccess.UNSPECIFIED);
   }
 
   /**
