@@ -33,7 +33,14 @@ final class EarlierReleasesIT {
 
   @Test
   void earlierLeaderIsRefusedAndItsClusterIsUpgradedByWayOfTheLastRelease() {
-    Cluster cluster = startWithAValue(REFUSED);
+    everyRefusedReleaseIsUpgradedByWayOfTheLastOne(REFUSED);
+  }
+
+  @ParameterizedTest
+  @Tag("soak")
+  @EnumSource(names = {"V0_1", "V0_2", "V1_0", "V1_1"})
+  void everyRefusedReleaseIsUpgradedByWayOfTheLastOne(Release earlier) {
+    Cluster cluster = startWithAValue(earlier);
     ProcessNode hasty = (ProcessNode) cluster.follower(1);
     restart(List.of(hasty), Release.THIS);
     Eventually.asserted(() -> assertThat(hasty.printedSinceStart()).contains(STEPS));
