@@ -54,7 +54,6 @@ services:
   backup-credentials:
     <<: *credentials
     profiles: [backup]
-    # Not an argument, on which an image of 1.5 would fail. That image creates the token in any case.
     environment:
       FOR_BACKUP: "true"
       QUORATE_PORTS: "${QUORATE_PORTS:-808}"

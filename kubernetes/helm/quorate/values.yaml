@@ -4,7 +4,7 @@
 replicaCount: 3
 
 image:
-  # The target "node" of the Dockerfile, release 1.1 or later.
+  # The target "node" of the Dockerfile.
   repository: quorate
   # Default: the chart's appVersion.
   tag: ""

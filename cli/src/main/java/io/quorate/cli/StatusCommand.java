@@ -51,7 +51,7 @@ final class StatusCommand extends ClientCommand {
     return ExitStatus.OK;
   }
 
-  /** Leaders of all releases report their followers, so that kind of problem is not repeated. */
+  /** An unavailable follower is named by its own row, so the leader's problem is left out. */
   private List<String> degraded(ClusterStatus status) {
     if (!status.hasLeader()) {
       return List.of("found no leader");

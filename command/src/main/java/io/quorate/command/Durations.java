@@ -92,7 +92,7 @@ public final class Durations {
     return Duration.ofMillis(millis);
   }
 
-  /** In seconds or milliseconds, which nodes of every release accept. */
+  /** In whole seconds, or else in milliseconds. */
   public static String format(Duration time) {
     return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }

@@ -88,8 +88,8 @@ abstract class AdminCommand implements Subcommand {
       NodeUrl node = best(found, request);
       Response response = send(transport, node, request);
       if (response.isProblem() && (response.status() == 307 || response.status() == 401)) {
-        // Nothing was applied. Early releases do not forward, and no node forwards the rights of a
-        // client certificate, so wait longer for the leader itself.
+        // Nothing was applied. No node forwards the rights of a client certificate, so wait longer
+        // for the leader itself.
         found = LeaderSearch.run(transport, nodes, searchTimeout);
         node = best(found, request);
         response = send(transport, node, request);

@@ -4,7 +4,7 @@ package io.quorate.core.message;
  * How long a node's disk has recently taken to persist records, from the fastest to the slowest.
  */
 public enum DiskSpeed {
-  /** Also for a node without a disk, and for one whose release does not report the speed. */
+  /** Also for a node without a disk. */
   NORMAL,
   /** More than half of the time from which a disk is {@link #SLOW}. */
   REDUCED,

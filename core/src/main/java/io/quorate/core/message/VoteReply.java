@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reply to a vote request.
  *
- * @param stored null if the node refuses the candidate's settings or membership, and if its release
- *     has no policies
+ * @param stored null if the node refuses the candidate's settings or membership
  * @param salvageableVersion in the vote of a node that is not intact, the newest version that it
  *     has applied; else 0
  */

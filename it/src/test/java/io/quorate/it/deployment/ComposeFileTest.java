@@ -97,7 +97,7 @@ final class ComposeFileTest {
     }
   }
 
-  /** The upgrade of 1.5 keeps the old image, which takes any argument for a new client's token. */
+  /** The image takes any argument for a new client's token. */
   @Test
   void tokenOfTheBackupIsRequestedWithoutAnArgument() throws Exception {
     assertThat(service("docker-compose.closed.yml", "backup-credentials"))

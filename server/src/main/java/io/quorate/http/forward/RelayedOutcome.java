@@ -26,7 +26,7 @@ final class RelayedOutcome {
       return byStatus;
     }
     Map<String, String> problem = stringMembers(body);
-    // A leader of another release may send no code, or one that this node does not know.
+    // A proxy sends no code, and a later release may send one that this node does not know.
     boolean unknown =
         byStatus == RequestOutcome.UNAVAILABLE && "unknown".equals(problem.get("outcome"));
     return ErrorCode.ofLabel(problem.getOrDefault("code", ""))

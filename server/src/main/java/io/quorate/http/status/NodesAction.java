@@ -20,7 +20,7 @@ import java.util.List;
 
 /**
  * Reports the role, the resources and the problems of every member. The source is each member's
- * status, which all releases serve. A field that a member does not report is left out.
+ * status. A field that a member does not report is left out.
  */
 public final class NodesAction implements Action {
 

@@ -88,7 +88,6 @@ public final class WatchAction implements Action {
     }
   }
 
-  /** Clients before 1.6 recognize this refusal by the words "watches are open". */
   private void refuse(Exchange exchange) {
     exchange.refuse(
         Problem.of(

@@ -242,7 +242,6 @@ public final class Watches {
     }
   }
 
-  /** Clients before 1.6 recognize these comments by the words "held back". */
   private String heldBack() {
     LeaderStatus.Pending write =
         core.role() instanceof LeaderRole leading && leading.leader().servingState().isServing()

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * DELETE by prefix on the leader: deletes one page of a confirmed listing in one batch.
  *
  * <p>With an idempotency key, an empty page needs a receipt too, or a retry would delete keys that
- * were created since. The request then deletes an {@link Key#isInternal internal key}, which nodes
- * of every release replicate, and which records the result:
+ * were created since. The request then deletes an {@link Key#isInternal internal key}, which
+ * records the result:
  *
  * <pre>
  *  0xfe                            the page was the last one

@@ -67,8 +67,7 @@ public final class KeyResponses {
   private static Response of(Exchange exchange, Key key, @Nullable Entry entry, Store store) {
     byte[] value = entry == null ? null : entry.value();
     if (entry == null || value == null) {
-      // Clients before 1.6 recognize an absent key by the words "no such key". The revision is no
-      // entity tag, because a client could take that for the revision of a value.
+      // The revision is no entity tag, because a client could take that for a value's revision.
       return Problem.of(ErrorCode.NO_SUCH_KEY, "this node has no such key")
           .revision("revision", store.absentAt(entry))
           .toResponse()

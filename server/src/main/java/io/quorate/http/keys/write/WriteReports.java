@@ -47,7 +47,6 @@ public final class WriteReports implements Action {
                 found.filter(report -> report.key().isInternal() || login.covers(report.key()))));
   }
 
-  /** Java clients before 1.6 recognize an unknown write by the words "was never". */
   private static Response toResponse(Revision revision, Optional<WriteReport> found) {
     return found
         .map(report -> Response.json(json(report)))
