@@ -111,9 +111,6 @@ function describeHolder({ held, holder, lease, expires_in_ms: expiresIn, attache
  * @param {boolean} isOfLease whether the times are those of the key's lease, which can be far older than the key
  */
 function heldSince({ held_ms: heldMs, held_at_least: isLowerBound }, isOfLease) {
-  if (heldMs === undefined) {
-    return 'The leader does not report since when.';
-  }
   // The seconds would flicker with the delay of each response.
   const since = timestamp(Math.floor((Date.now() - heldMs) / MINUTE_MS) * MINUTE_MS).replace(/:00$/, '');
   const opening = isOfLease ? 'The lease has been held since' : 'Since';

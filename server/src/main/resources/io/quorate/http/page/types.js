@@ -150,7 +150,7 @@
  * @property {string | null} [lease]
  * @property {number} [expires_in_ms]
  * @property {number} [attached_keys]
- * @property {{client: Client | null, renewed_ms_ago: number, held_ms?: number, held_at_least?: boolean} | null} holder
+ * @property {{client: Client | null, renewed_ms_ago: number, held_ms: number, held_at_least: boolean} | null} holder
  * @property {boolean} [new_leader]
  * @property {number} waiting
  * @property {{client: Client | null, waiting_ms: number}[]} waiters
