@@ -29,6 +29,7 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
   private final String target;
   private final String body;
   private final BiConsumer<HttpResponseStatus, String> callback;
+  private boolean anonymous;
   private boolean done;
 
   /**
@@ -45,6 +46,12 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
     this.target = target;
     this.body = body;
     this.callback = callback;
+  }
+
+  /** Leaves out the cluster token. */
+  public InternalRequest anonymously() {
+    anonymous = true;
+    return this;
   }
 
   public void send(String url, LeaderConnections connections, EventLoop loop) {
@@ -80,7 +87,7 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
         // A name may resolve to several nodes, so let the next request reach another one.
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
         .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
-    if (!authorization.isEmpty()) {
+    if (!anonymous && !authorization.isEmpty()) {
       request.headers().set(HttpHeaderNames.AUTHORIZATION, authorization);
     }
     return request;

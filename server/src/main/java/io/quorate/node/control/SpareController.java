@@ -92,12 +92,39 @@ public final class SpareController {
 
   /** Queries the leader directly, because a forwarding node does not relay client certificates. */
   private void findLeader(String status) {
-    HttpUrl leader = StatusView.read(status).leader();
+    StatusView view = StatusView.read(status);
+    HttpUrl leader = view.leader();
     if (leader == null) {
       tryNextUrl(cluster.get(urlIndex) + " knows no leader");
     } else {
-      fetchStatus(leader, leaderStatus -> onLeaderStatus(leader, StatusView.read(leaderStatus)));
+      verifyLeader(leader, view.clusterId());
     }
+  }
+
+  /**
+   * From this machine, an advertised URL may lead to another cluster. That cluster must get neither
+   * the cluster token nor a request to change its members.
+   */
+  private void verifyLeader(HttpUrl leader, String clusterId) {
+    new InternalRequest(
+            HttpMethod.GET,
+            leader.path() + Paths.STATUS,
+            "",
+            (status, body) -> {
+              String found = StatusView.read(body).clusterId();
+              // The 401 of release 1.6 names no cluster, and an upgrade on Swarm needs the spare.
+              if (found.isEmpty()
+                  ? status.equals(HttpResponseStatus.UNAUTHORIZED)
+                  : found.equals(clusterId)) {
+                fetchStatus(leader, own -> onLeaderStatus(leader, StatusView.read(own)));
+              } else if (found.isEmpty()) {
+                tryNextUrl(leader + ": " + summarize(status, body));
+              } else {
+                tryNextUrl(leader + " belongs to another cluster; correct ADVERTISE_URL");
+              }
+            })
+        .anonymously()
+        .send(leader.toString(), connections, loop);
   }
 
   private void onLeaderStatus(HttpUrl leader, StatusView view) {

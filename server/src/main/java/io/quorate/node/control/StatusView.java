@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a node's status that a {@link SpareController} needs.
  *
+ * @param clusterId empty if the response names none
  * @param leader where clients reach the leader; null if the node knows none
  * @param followers null unless the node leads
  */
-record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower> followers) {
+record StatusView(
+    String clusterId, long epoch, @Nullable HttpUrl leader, @Nullable List<Follower> followers) {
 
   /**
    * One follower.
@@ -28,6 +30,7 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
   static StatusView read(String status) {
     JsonObject json = JsonObject.parse(status.getBytes(StandardCharsets.UTF_8));
     return new StatusView(
+        json.getString("cluster_id", ""),
         json.getLong("epoch", 0),
         HttpUrl.parse(json.getString("leader_url", "")).orElse(null),
         json.isArray("followers")

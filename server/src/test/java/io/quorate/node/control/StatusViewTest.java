@@ -57,6 +57,6 @@ final class StatusViewTest {
   @ValueSource(
       strings = {"", "<html>", "[1]", "{\"leader_url\":null}", "{\"leader_url\":\"http://l\","})
   void otherResponsesYieldAnEmptyView(String response) {
-    assertThat(StatusView.read(response)).isEqualTo(new StatusView(0, null, null));
+    assertThat(StatusView.read(response)).isEqualTo(new StatusView("", 0, null, null));
   }
 }
