@@ -22,8 +22,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +148,21 @@ final class CertificateChecksTest {
         .hasMessageContainingAll("AUTH_FILE: " + file, "byte order mark", "save it as UTF-8");
     assertThatThrownBy(() -> FileText.appendLine(file, "shop")).hasMessageContaining("UTF-8");
     assertThat(file).usingCharset(encoding).hasContent("# clients");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void lineIsAppendedToAPipe(@TempDir Path directory) throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process reader = new ProcessBuilder("cat", pipe.toString()).start();
+    try {
+      FileText.appendLine(pipe, "shop");
+      assertThat(reader.getInputStream()).hasContent("shop");
+    } finally {
+      reader.destroy();
+    }
   }
 
   @Test

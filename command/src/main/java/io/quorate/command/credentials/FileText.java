@@ -41,10 +41,11 @@ public final class FileText {
 
   /**
    * Appends a line in the file's encoding, also if the file lacks a final line break or does not
-   * exist.
+   * exist. A pipe or a terminal is not read first, because that would block.
    */
   public static void appendLine(Path file, String line) throws IOException {
-    TextInput input = TextInput.of(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+    TextInput input =
+        TextInput.of(Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
     String before = input.text();
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
