@@ -1,6 +1,8 @@
 package io.quorate.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -10,6 +12,9 @@ import org.apache.commons.io.input.BOMInputStream;
 
 /** Text as users save it: UTF-8, unless a byte order mark names UTF-16 or UTF-32. */
 public final class TextInput {
+  /** What {@link #text} has in place of bytes that it cannot decode. */
+  public static final String UNDECODABLE = "\ufffd";
+
   private final Charset charset;
   private final byte[] content;
 
@@ -19,27 +24,35 @@ public final class TextInput {
   }
 
   public static TextInput of(byte[] bytes) throws IOException {
-    try (BOMInputStream in =
-        BOMInputStream.builder()
-            .setByteArray(bytes)
-            .setByteOrderMarks(
-                ByteOrderMark.UTF_8,
-                ByteOrderMark.UTF_16LE,
-                ByteOrderMark.UTF_16BE,
-                ByteOrderMark.UTF_32LE,
-                ByteOrderMark.UTF_32BE)
-            .get()) {
+    try (BOMInputStream in = open(new ByteArrayInputStream(bytes))) {
       Charset charset =
           in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
       return new TextInput(charset, in.readAllBytes());
     }
   }
 
+  /** The bytes after the byte order mark, for a parser that detects the encoding without one. */
+  public static InputStream skipMark(InputStream bytes) throws IOException {
+    return open(bytes);
+  }
+
+  private static BOMInputStream open(InputStream bytes) throws IOException {
+    return BOMInputStream.builder()
+        .setInputStream(bytes)
+        .setByteOrderMarks(
+            ByteOrderMark.UTF_8,
+            ByteOrderMark.UTF_16LE,
+            ByteOrderMark.UTF_16BE,
+            ByteOrderMark.UTF_32LE,
+            ByteOrderMark.UTF_32BE)
+        .get();
+  }
+
   public Charset charset() {
     return charset;
   }
 
-  /** The text, in which undecodable bytes, as in an old comment, have become U+FFFD. */
+  /** The text, in which undecodable bytes, as in an old comment, have been replaced. */
   public String text() throws NotTextException {
     return requireText(new String(content, charset));
   }

@@ -2,6 +2,7 @@ package io.quorate.access;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.access.Secrets.Hash;
+import io.quorate.command.TextInput;
 import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.data.Key;
 import java.nio.charset.StandardCharsets;
@@ -76,6 +77,9 @@ public final class Accounts {
     String prefix = fields.length == 4 ? decoded(fields[3]) : "";
     if (prefix == null) {
       return "the key prefix is not percent-encoded";
+    }
+    if (prefix.contains(TextInput.UNDECODABLE)) {
+      return "the key prefix is not UTF-8: save the file, and percent-encode the prefix, in UTF-8";
     }
     boolean usesKeys = role.get() == Role.READ || role.get() == Role.WRITE;
     if (!prefix.isEmpty() && !usesKeys) {

@@ -102,6 +102,17 @@ final class CredentialsTest {
     assertRefused("line 2", "has this hash", line("a", TOKEN, "read"), line("b", TOKEN, "read"));
   }
 
+  @Test
+  void prefixInALegacyEncodingIsRefusedButACommentIsNot() throws Exception {
+    assertRefused("line 1", "not UTF-8", line("a", TOKEN, "read caf%E9/"));
+
+    Path file = accounts();
+    String text = "# caf\u00e9\n" + line("a", TOKEN, "read caf\u00e9/");
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> Credentials.read(settings("a-token-of-the-nodes", file), null))
+        .hasMessageContainingAll("line 2", "not UTF-8");
+  }
+
   private void assertRefused(String where, String why, String... lines) throws Exception {
     Path file = accounts(lines);
     assertThatThrownBy(() -> Credentials.read(settings("a-token-of-the-nodes", file), null))

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingsFile {
   private static final int MAX_BYTES = 64 << 10;
-  private static final String UNDECODABLE = "\ufffd";
   private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*[=:]\\s*(.*)");
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*')|(?:^|\\s)#.*");
@@ -46,7 +45,7 @@ public final class SettingsFile {
       if (text.isEmpty()) {
         continue;
       }
-      if (text.contains(UNDECODABLE)) {
+      if (text.contains(TextInput.UNDECODABLE)) {
         throw CommandException.badUsage(
             file + ":" + number + ": the line is not valid Unicode; save the file as UTF-8");
       }
