@@ -5,7 +5,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
+import io.quorate.command.TextInput;
 import java.io.BufferedInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -78,7 +80,17 @@ public final class DumpParser {
   /** Reads the input to its end, or to its first error. */
   public static void parse(InputStream input, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
-    BufferedInputStream bytes = new BufferedInputStream(input);
+    try {
+      // Jackson would take a mark for text if nothing follows it, as in an empty file.
+      parseJson(new BufferedInputStream(TextInput.skipMark(input)), settings, spool, tally);
+    } catch (CharConversionException binary) {
+      throw CommandException.badUsage(JsonInput.NOT_UNICODE);
+    }
+  }
+
+  private static void parseJson(
+      BufferedInputStream bytes, Settings settings, Spool spool, Tally tally)
+      throws IOException, CommandException {
     DumpFormat format = settings.format() == null ? DumpFormat.detect(bytes) : settings.format();
     JsonInput in = new JsonInput(bytes);
     DumpParser parser = new DumpParser(in, settings, spool, tally);

@@ -25,7 +25,7 @@ final class JsonInput {
 
   private static final Pattern ZERO = Pattern.compile("0(\\.0+)?");
   private static final String TOO_LARGE = "the value has more than 16 MiB; split it";
-  private static final String NOT_UNICODE = "the text is not valid Unicode; save the file as UTF-8";
+  static final String NOT_UNICODE = "the text is not valid Unicode; save the file as UTF-8";
 
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
@@ -156,6 +156,10 @@ final class JsonInput {
     }
     if (message.startsWith("Invalid UTF-8")) {
       return error(at, NOT_UNICODE);
+    }
+    if (message.contains("'\ufeff'")) {
+      return error(
+          at, "a byte order mark is within the text, as in joined files; import them one by one");
     }
     // Jackson goes on to name its own settings.
     String problem =

@@ -157,6 +157,26 @@ final class DumpParserTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void byteOrderMarkMayStandAloneOrTwiceButNotWithinTheText(String encoding) throws Exception {
+    charset = Charset.forName(encoding);
+    String file = "\ufeff{'key':'a','value':'1'}~";
+    assertThat(parse("\ufeff")).isEmpty();
+    assertThat(parse("\ufeff~")).isEmpty();
+    assertThat(pairs("\ufeff" + file)).isEqualTo("a=1");
+    assertThatThrownBy(() -> parse(file + file))
+        .hasMessageContainingAll("line 2,", "byte order mark");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\0\0\0\30ftypmp42", "\0\1\0\0font"})
+  void binaryFileThatBeginsLikeUtf32IsRefusedAsSuch(String content) {
+    assertThatThrownBy(() -> parse(content))
+        .isInstanceOf(CommandException.class)
+        .hasMessageContaining("not valid Unicode");
+  }
+
   @Test
   void keyMayHaveASurrogatePairRawOrEscaped() throws Exception {
     assertThat(pairs("{'a\ud83d\ude00':'1','b\\ud83d\\ude00':'2'}"))
