@@ -14,7 +14,8 @@ from ..stage import Stage, scenario
 
 def stale_read(exchange: Exchange) -> Response:
     """Responds to a read of the key `k` with the value of the key `k-before`."""
-    return exchange.serve(replace(exchange.request, path=exchange.request.path + "-before"))
+    local = exchange.request.with_query(consistency="local")
+    return exchange.serve(replace(local, path=local.path + "-before"))
 
 
 def parse_revision(revision: str) -> tuple[int, ...]:
