@@ -196,7 +196,7 @@ final class DiskFaultsIT {
 
   @Test
   @SuppressWarnings("try") // the disk is not used in the block: writes fail while it is open
-  void singleNodeStartedOnAFullDiskServesReadsAndLeadsOnceSpaceIsFreed() {
+  void singleNodeStartedOnAFullDiskServesLocalReadsAndLeadsOnceSpaceIsFreed() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(0).with("WRITE_QUORUM", "0"));
     ProcessNode alone = cluster.leader();
     assertThat(alone.client().put("key", "before", "w=0").status()).isEqualTo(200);
@@ -209,7 +209,8 @@ final class DiskFaultsIT {
     try (FailingDisk disk = FailingDisk.full(alone.processId(), straceLog)) {
       alone.resume();
       alone.awaitListening();
-      Eventually.asserted(() -> assertThat(alone.client().value("key", "")).contains("before"));
+      Eventually.asserted(
+          () -> assertThat(alone.client().value("key", "consistency=local")).contains("before"));
       assertThat(alone.client().put("key", "refused", "w=0").status()).isEqualTo(503);
     }
 

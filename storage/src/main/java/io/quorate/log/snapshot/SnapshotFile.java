@@ -44,14 +44,13 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * {@code RecordCodec} has the format of the state head. In a backup, the rest of the bytes of state
- * are the members' URLs, comma-separated, which releases before 1.1 ignore. Each entry is as it was
- * at the log position, or newer: replaying the log from that position on gives the node's state. If
- * a key occurs twice, the later entry wins. {@code through} is the position after the last record
- * that an entry may come from. In a standalone file both are 0, and the entries are exactly the
- * state's.
+ * are the members' URLs, comma-separated. Each entry is as it was at the log position, or newer:
+ * replaying the log from that position on gives the node's state. If a key occurs twice, the later
+ * entry wins. {@code through} is the position after the last record that an entry may come from. In
+ * a standalone file both are 0, and the entries are exactly the state's.
  *
  * <p>A standalone file of a secured cluster has its {@link UnsecuredStart} in place of the log
- * position: -1 to warn, and -2 to refuse. Releases before 1.6 ignore a negative position.
+ * position: -1 to warn, and -2 to refuse.
  */
 public final class SnapshotFile {
 
