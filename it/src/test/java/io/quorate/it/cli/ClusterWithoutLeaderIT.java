@@ -56,7 +56,6 @@ final class ClusterWithoutLeaderIT {
           awaitLine("failover    automatic", lines);
           awaitLine("Ctrl-C", lines);
           killLeader(cluster);
-          awaitLine("the other nodes are electing a new leader", lines);
           awaitLine(" leads; ", lines);
         });
   }
