@@ -67,6 +67,22 @@ final class ClusterIdGuardTest {
   }
 
   @Test
+  void responseOfAnotherClusterIsDropped() {
+    Node node = startFirstNode();
+    state.clusterIdentity().set(new ClusterIdentity(5, 0, null, 0));
+    var foreign =
+        new ClusterHeader(
+            new ClusterIdentity(7, 0, null, 0), 3, false, "", ClientAccess.UNSPECIFIED);
+    var reply =
+        new HeartbeatReply(
+            Reply.Verdict.ACCEPTED,
+            Reply.Role.FOLLOWER,
+            new Responder(new ProcessIdentity(2, 2), Holdings.through(EARLIER, 0), EARLIER, 0));
+
+    assertThat(node.guard().checkResponse(0, foreign, reply)).contains("belongs to cluster");
+  }
+
+  @Test
   void newClusterDoesNotAdoptTheIdOfADisconnectedNode() {
     Node node = startFirstNode();
     var foreign =

@@ -70,12 +70,6 @@ final class MixUpSimulationTest {
               "&& sender.serving()",
               ""),
           Mutant.of(
-              "the responses of another cluster are accepted",
-              Invariant.KEPT_APART,
-              "ClusterIdGuard.java",
-              "if (conflict != null) {",
-              "if (conflict != null && responder != null) {"),
-          Mutant.of(
               "an empty first node is elected by its own list",
               Invariant.REPAIRED,
               "ClusterIdGuard.java",
