@@ -18,7 +18,7 @@ export class Transport {
     this.#fetch = new FetchSender(settings.fetch, settings.mayResend);
   }
 
-  /** Whether requests carry a token, now or once its function returns one. */
+  /** Whether requests have a token, now or once its function returns one. */
   get hasToken(): boolean {
     return this.#settings.token.canChange || this.#settings.token.value !== "";
   }

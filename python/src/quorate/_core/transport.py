@@ -23,7 +23,7 @@ class Transport:
 
     @property
     def has_token(self) -> bool:
-        """Whether requests carry a token, now or once its file has one."""
+        """Whether requests have a token, now or once its file has one."""
         return bool(self._credentials.token) or self._credentials.has_token_file
 
     async def send(

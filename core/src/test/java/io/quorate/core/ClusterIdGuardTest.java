@@ -25,6 +25,15 @@ final class ClusterIdGuardTest {
 
   private static final Leadership EARLIER = new Leadership(3, 33);
 
+  private static final ClusterHeader FOREIGN =
+      new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "", ClientAccess.UNSPECIFIED);
+
+  private static final HeartbeatReply ACCEPTED =
+      new HeartbeatReply(
+          Reply.Verdict.ACCEPTED,
+          Reply.Role.FOLLOWER,
+          new Responder(new ProcessIdentity(2, 2), Holdings.through(EARLIER, 0), EARLIER, 0));
+
   private final NodeState state = new NodeState(1 << 20);
 
   private Node startFirstNode() {
@@ -70,30 +79,14 @@ final class ClusterIdGuardTest {
   void responseOfAnotherClusterIsDropped() {
     Node node = startFirstNode();
     state.clusterIdentity().set(new ClusterIdentity(5, 0, null, 0));
-    var foreign =
-        new ClusterHeader(
-            new ClusterIdentity(7, 0, null, 0), 3, false, "", ClientAccess.UNSPECIFIED);
-    var reply =
-        new HeartbeatReply(
-            Reply.Verdict.ACCEPTED,
-            Reply.Role.FOLLOWER,
-            new Responder(new ProcessIdentity(2, 2), Holdings.through(EARLIER, 0), EARLIER, 0));
 
-    assertThat(node.guard().checkResponse(0, foreign, reply)).contains("belongs to cluster");
+    assertThat(node.guard().checkResponse(0, FOREIGN, ACCEPTED)).contains("belongs to cluster");
   }
 
   @Test
   void newClusterDoesNotAdoptTheIdOfADisconnectedNode() {
     Node node = startFirstNode();
-    var foreign =
-        new ClusterHeader(
-            new ClusterIdentity(7, 0, null, 0), 3, false, "", ClientAccess.UNSPECIFIED);
-    var reply =
-        new HeartbeatReply(
-            Reply.Verdict.ACCEPTED,
-            Reply.Role.FOLLOWER,
-            new Responder(new ProcessIdentity(2, 2), Holdings.through(EARLIER, 0), EARLIER, 0));
-    assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
+    assertThat(node.guard().checkResponse(0, FOREIGN, ACCEPTED)).isNull();
     assertThat(state.clusterIdentity().preferred().id()).isEqualTo(7);
 
     node.peers().onRequestFailed(0, 1, 0);

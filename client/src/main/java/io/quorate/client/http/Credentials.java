@@ -87,7 +87,7 @@ public final class Credentials {
     return token.current();
   }
 
-  /** Whether requests carry a token, now or once its source has one. */
+  /** Whether requests have a token, now or once its source has one. */
   public boolean hasToken() {
     return token.hasSource() || !token.cached().isEmpty();
   }
