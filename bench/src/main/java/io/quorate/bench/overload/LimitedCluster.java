@@ -4,6 +4,7 @@ import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.EtcdGrpcConnection;
 import io.quorate.bench.peers.KillableCluster;
 import io.quorate.bench.peers.KillableNodes;
+import io.quorate.bench.peers.LimitedDisk;
 import io.quorate.bench.peers.Network;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
@@ -98,7 +99,7 @@ final class LimitedCluster implements AutoCloseable {
   private static List<String> launcher(Bench bench, Store store, Scenario scenario)
       throws CommandException {
     if (scenario == Scenario.DISKS) {
-      return LimitedDisk.launcher(bench, Scenario.DISK_BYTES_PER_SECOND);
+      return LimitedDisk.withBandwidth(bench, Scenario.DISK_BYTES_PER_SECOND);
     }
     return store == Store.ETCD && scenario == Scenario.CPU_LARGE ? ETCD_SHORT_LOG : List.of();
   }

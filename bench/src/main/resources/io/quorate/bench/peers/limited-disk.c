@@ -1,9 +1,10 @@
 /*
- * limited-disk BYTES_PER_SECOND COMMAND...
+ * limited-disk BYTES_PER_SECOND FSYNC_MILLISECONDS COMMAND...
  *
- * Runs a command whose writes to files share this bandwidth. The kernel reports each write to this process, which lets
- * it proceed when its turn has come. That needs Linux 5.19 but no privilege. Unlike a preloaded library, it also works
- * for a static program such as etcd. The command does not outlive this process.
+ * Runs a command whose writes to files share this bandwidth, and whose fsyncs take this much longer. Zero turns a limit
+ * off. The kernel reports each limited call to this process, which lets it proceed when its turn has come. That needs
+ * Linux 5.19 but no privilege. Unlike a preloaded library, it also works for a static program such as etcd. The command
+ * does not outlive this process.
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -30,6 +31,7 @@
 #define SUPERVISORS 16
 
 static long long bytes_per_second;
+static int fsync_millis;
 static int listener;
 static sem_t listening;
 static pid_t child;
@@ -67,7 +69,11 @@ static void *supervise(void *unused) {
   for (;;) {
     struct seccomp_notif call = {0};
     if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) continue;
-    if (is_data_file(call.pid, call.data.args[0])) await_turn(call.data.args[2]);
+    if (call.data.nr == SYS_fsync || call.data.nr == SYS_fdatasync) {
+      usleep(fsync_millis * 1000);
+    } else if (is_data_file(call.pid, call.data.args[0])) {
+      await_turn(call.data.args[2]);
+    }
     struct seccomp_notif_resp response = {.id = call.id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};
     ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
   }
@@ -75,13 +81,16 @@ static void *supervise(void *unused) {
 }
 
 /* Applies to the calling thread and its later children, but not to the supervisors. */
-static void report_writes(void) {
+static void report_limited_calls(void) {
   struct sock_filter filter[] = {
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 2, 0),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_pwrite64, 1, 0),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 1, 0),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_pwrite64, 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, bytes_per_second > 0 ? SECCOMP_RET_USER_NOTIF : SECCOMP_RET_ALLOW),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_fsync, 1, 0),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_fdatasync, 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, fsync_millis > 0 ? SECCOMP_RET_USER_NOTIF : SECCOMP_RET_ALLOW),
       BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF),
   };
   struct sock_fprog program = {sizeof filter / sizeof *filter, filter};
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) fail("prctl");
@@ -93,8 +102,8 @@ static void report_writes(void) {
 static void kill_child(int signal_number) { kill(child, SIGKILL); }
 
 int main(int count, char **arguments) {
-  if (count < 3 || (bytes_per_second = atoll(arguments[1])) <= 0) {
-    fputs("usage: limited-disk BYTES_PER_SECOND COMMAND...\n", stderr);
+  if (count < 4 || (bytes_per_second = atoll(arguments[1])) < 0 || (fsync_millis = atoi(arguments[2])) < 0) {
+    fputs("usage: limited-disk BYTES_PER_SECOND FSYNC_MILLISECONDS COMMAND...\n", stderr);
     return 2;
   }
   sem_init(&listening, 0, 0);
@@ -102,13 +111,13 @@ int main(int count, char **arguments) {
     pthread_t thread;
     if ((errno = pthread_create(&thread, NULL, supervise, NULL)) != 0) fail("pthread_create");
   }
-  report_writes();
+  report_limited_calls();
   child = fork();
   if (child < 0) fail("fork");
   if (child == 0) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    execvp(arguments[2], arguments + 2);
-    fail(arguments[2]);
+    execvp(arguments[3], arguments + 3);
+    fail(arguments[3]);
   }
   signal(SIGTERM, kill_child);
   int status;
