@@ -10,6 +10,10 @@ import io.quorate.bench.overload.OverloadReport;
 import io.quorate.bench.overload.OverloadRun;
 import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.peers.RealDisk;
+import io.quorate.bench.queues.Checkout;
+import io.quorate.bench.queues.Condition;
+import io.quorate.bench.queues.QueueComparison;
+import io.quorate.bench.queues.QueueReport;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -70,6 +74,8 @@ final class BenchCommand extends LoadCommand {
               + "; "
               + BuildComparison.DEFAULT_ROUNDS
               + " for two builds; "
+              + QueueComparison.DEFAULT_ROUNDS
+              + " with --queues; "
               + Plan.QUICK_ROUNDS
               + " with --quick)")
   private @Nullable String rounds;
@@ -98,11 +104,18 @@ final class BenchCommand extends LoadCommand {
   private boolean overload;
 
   @Option(
+      names = "--queues",
+      description =
+          "instead of the table: how long bursts, writes and locks take with the nodes and clients of"
+              + " two builds, on distant or narrow links and slow disks; needs --against")
+  private boolean queues;
+
+  @Option(
       names = "--against",
-      paramLabel = "JAR",
+      paramLabel = "PATH",
       description =
           "instead of the table: compare this build's nodes with those in another server.jar, under"
-              + " ycsb-a or the workload that --only names")
+              + " ycsb-a or the workload that --only names; with --queues, the other build's checkout")
   private @Nullable String against;
 
   @Option(
@@ -123,11 +136,12 @@ final class BenchCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
+    if (queues) {
+      return compareQueues(terminal);
+    }
     boolean builds = against != null || againstOptions != null;
     int fullRounds = builds ? BuildComparison.DEFAULT_ROUNDS : Plan.DEFAULT_ROUNDS;
-    int defaultRounds = quick ? Plan.QUICK_ROUNDS : fullRounds;
-    int roundCount =
-        rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
+    int roundCount = roundCount(quick ? Plan.QUICK_ROUNDS : fullRounds);
     if (overload && (scaling || builds)) {
       throw CommandException.badUsage("--overload takes no --scaling or --against");
     }
@@ -148,7 +162,51 @@ final class BenchCommand extends LoadCommand {
     if (builds && roundCount < 2) {
       throw CommandException.badUsage("--rounds: comparing two builds takes at least 2");
     }
-    Plan plan = quick ? Plan.quick(roundCount) : Plan.full(roundCount);
+    return run(
+        terminal,
+        quick ? Plan.quick(roundCount) : Plan.full(roundCount),
+        (bench, directory, date, typed) -> {
+          if (builds) {
+            return builds(
+                bench, only == null ? Set.of(Row.YCSB_A) : requested, directory, date, typed);
+          }
+          if (overload) {
+            return overload(bench, scenarios, directory, date, typed);
+          }
+          return scaling
+              ? curves(bench, directory, date, typed)
+              : table(bench, requested, directory, date, typed);
+        });
+  }
+
+  private int compareQueues(Terminal terminal) throws CommandException {
+    if (overload || scaling || quick || againstOptions != null) {
+      throw CommandException.badUsage(
+          "--queues takes no --overload, --scaling, --quick or --against-options");
+    }
+    if (against == null) {
+      throw CommandException.badUsage("--queues needs --against, with the other build's checkout");
+    }
+    Path other = Path.of(against);
+    Set<Condition> conditions =
+        only == null ? EnumSet.allOf(Condition.class) : named(only, Condition.class, Condition::id);
+    return run(
+        terminal,
+        Plan.full(roundCount(QueueComparison.DEFAULT_ROUNDS)),
+        (bench, directory, date, typed) ->
+            queues(bench, other, conditions, directory, date, typed));
+  }
+
+  private int roundCount(int byDefault) throws CommandException {
+    return rounds == null ? byDefault : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
+  }
+
+  /** Measures, writes the results to the directory, and returns the exit status. */
+  private interface Mode {
+    int run(Bench bench, Path directory, String date, String typed) throws CommandException;
+  }
+
+  private int run(Terminal terminal, Plan plan, Mode mode) throws CommandException {
     Path directory = out == null ? Flags.defaultOut("bench") : Path.of(out);
     String date =
         ZonedDateTime.now(ZoneId.systemDefault())
@@ -161,15 +219,7 @@ final class BenchCommand extends LoadCommand {
         HttpClient client = new HttpClient()) {
       Bench bench =
           new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);
-      if (builds) {
-        return builds(bench, only == null ? Set.of(Row.YCSB_A) : requested, directory, date, typed);
-      }
-      if (overload) {
-        return overload(bench, scenarios, directory, date, typed);
-      }
-      return scaling
-          ? curves(bench, directory, date, typed)
-          : table(bench, requested, directory, date, typed);
+      return mode.run(bench, directory, date, typed);
     }
   }
 
@@ -281,6 +331,31 @@ final class BenchCommand extends LoadCommand {
     context().out().print(markdown);
     context().out().println("written to " + directory.resolve("builds.{json,md}"));
     return 0;
+  }
+
+  private int queues(
+      Bench bench,
+      Path otherRoot,
+      Set<Condition> conditions,
+      Path directory,
+      String date,
+      String typed)
+      throws CommandException {
+    Checkout other = Checkout.of(otherRoot, bench.scratch());
+    Checkout own = Checkout.of(sources(), bench.scratch());
+    requireRealDisk(directory);
+    if (Tool.PYTHON.find() == null) {
+      throw CommandException.failed(Tool.PYTHON.missing());
+    }
+    QueueReport report =
+        new QueueComparison(bench, own, other, RealDisk.fsyncMillis(directory)).measure(conditions);
+    String markdown = heading(typed, date) + report.markdown();
+    write(directory.resolve("queues.json"), report.json());
+    write(directory.resolve("queues.md"), markdown);
+    context().out().println();
+    context().out().print(markdown);
+    context().out().println("written to " + directory.resolve("queues.{json,md}"));
+    return report.problems().isEmpty() ? 0 : ExitStatus.FAILED;
   }
 
   private static Load onlyLoad(Set<Row> requested) throws CommandException {

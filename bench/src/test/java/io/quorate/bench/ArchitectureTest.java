@@ -27,6 +27,7 @@ final class ArchitectureTest {
       List.of(
           List.of(
               "io.quorate.bench",
+              "io.quorate.bench.queues",
               "io.quorate.bench.builds",
               "io.quorate.bench.overload",
               "io.quorate.bench.rows",

@@ -57,6 +57,10 @@ final class BenchCommandTest {
         "--only get --overload",
         "--scaling --against server.jar",
         "--rounds 1 --against server.jar",
+        "--queues",
+        "--queues --against old --overload",
+        "--quick --queues --against old",
+        "--only ycsb-a --queues --against old",
         "--no-such-flag",
         "stray"
       })

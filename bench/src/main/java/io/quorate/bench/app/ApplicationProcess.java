@@ -10,10 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An {@link Application} or a {@link ScriptDriver} in a process of its own, so that it has its
+ * An {@link Application} or another driver of a client in a process of its own, so that it has its
  * runtime's default options, and shares neither compiled code nor garbage with another system's
  * client.
  */
@@ -34,7 +35,9 @@ public final class ApplicationProcess implements AutoCloseable {
     this(bench, store.label(), javaCommand(store, port));
   }
 
-  ApplicationProcess(Bench bench, String label, List<String> command) throws CommandException {
+  /** Starts a driver that responds to lines on its standard input. */
+  public ApplicationProcess(Bench bench, String label, List<String> command)
+      throws CommandException {
     this.bench = bench;
     this.label = label;
     name = "the client of " + label;
@@ -79,19 +82,27 @@ public final class ApplicationProcess implements AutoCloseable {
 
   /** The same for a load in the notation of the process. */
   public double perSecond(String load, Duration length) throws CommandException {
-    // If the child has exited, this write fails silently, and its last line has the reason.
-    new PrintWriter(child.outputWriter(StandardCharsets.UTF_8), true)
-        .println(load + " " + length.toMillis());
-    CompletableFuture<String> line =
-        CompletableFuture.supplyAsync(
-            () ->
-                child.inputReader(StandardCharsets.UTF_8).lines().findFirst().orElse("it exited"));
-    bench.await(line::isDone, length.plus(RESPONSE_SLACK), POLL, name + " does not respond");
+    send(load + " " + length.toMillis());
+    String response = receive(length);
     try {
-      return Double.parseDouble(line.join());
+      return Double.parseDouble(response);
     } catch (NumberFormatException message) {
-      throw CommandException.failed(name + " failed: " + line.join());
+      throw CommandException.failed(name + " failed: " + response);
     }
+  }
+
+  /** If the process has exited, this fails silently, and its last line has the reason. */
+  public void send(String line) {
+    new PrintWriter(child.outputWriter(StandardCharsets.UTF_8), true).println(line);
+  }
+
+  /** Waits for the next line of the process, which is due after about {@code length}. */
+  public String receive(Duration length) throws CommandException {
+    CompletableFuture<Optional<String>> line =
+        CompletableFuture.supplyAsync(
+            () -> child.inputReader(StandardCharsets.UTF_8).lines().findFirst());
+    bench.await(line::isDone, length.plus(RESPONSE_SLACK), POLL, name + " does not respond");
+    return line.join().orElseThrow(() -> CommandException.failed(name + " failed: it exited"));
   }
 
   @Override

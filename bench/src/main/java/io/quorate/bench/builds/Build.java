@@ -50,7 +50,7 @@ public record Build(Path jar, Path options) {
   }
 
   /** Starts a node without a class cache, because only one side would have one. */
-  List<String> command() {
+  public List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(Bench.HEAP);

@@ -120,6 +120,37 @@ final class BenchIT {
     assertThat(out.resolve("builds.md")).content().contains("| warm | operations/s |");
   }
 
+  /** A slow machine can only lengthen the calls, so no verdict is checked. */
+  @Test
+  @Tag("soak")
+  void comparisonOfQueuesTimesBothClientsOfBothBuildsOnSlowDisks() throws Exception {
+    Path out = directory.resolve("out");
+    Path log = directory.resolve("log");
+
+    Process bench =
+        JarRun.start(
+            Jars.BENCH,
+            Redirect.to(log.toFile()),
+            "--queues",
+            "--against=" + Jars.SERVER.resolve("../../..").normalize(),
+            "--only=slow-fsync",
+            "--out=" + out);
+    bench.waitFor(10, TimeUnit.MINUTES);
+
+    assertThat(bench.destroyForcibly().waitFor()).as(Files.readString(log)).isZero();
+    JsonNode cells = new ObjectMapper().readTree(out.resolve("queues.json").toFile()).path("cells");
+    assertThat(cells.findValuesAsText("client")).contains("Java", "Python", "HTTP");
+    for (JsonNode cell : cells) {
+      double minMillis = cell.path("earliest_millis").asDouble() > 0 ? 100 : 0;
+      assertThat(cell.findValues("millis"))
+          .as(cell.toString())
+          .hasSize(2)
+          .allSatisfy(
+              calls ->
+                  assertThat(calls).isNotEmpty().allMatch(call -> call.asDouble() > minMillis));
+    }
+  }
+
   private static void tool(Path file, String script) throws IOException {
     Files.writeString(file, "#!/bin/sh\n" + script);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -1,0 +1,121 @@
+package io.quorate.bench.queues;
+
+import io.quorate.bench.app.ApplicationProcess;
+import io.quorate.bench.peers.KillableNodes;
+import io.quorate.bench.peers.LimitedDisk;
+import io.quorate.bench.tools.Bench;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The running nodes and clients of one build. */
+final class Side implements AutoCloseable {
+  /** Longer than a leader takes to notice that its links are idle. */
+  private static final Duration IDLE = Duration.ofMillis(2_500);
+
+  private final Bench bench;
+  private final String name;
+  private final Links links;
+  private final KillableNodes nodes;
+  private final NodeUrl leader;
+  private final long epoch;
+  private final Map<Language, ApplicationProcess> drivers = new EnumMap<>(Language.class);
+  private long lastResponseNanos = System.nanoTime();
+
+  private Side(Bench bench, String name, Links links, KillableNodes nodes) throws CommandException {
+    this.bench = bench;
+    this.name = name;
+    this.links = links;
+    this.nodes = nodes;
+    leader = nodes.awaitLeader(bench);
+    epoch = bench.statusNumber(leader, "epoch");
+  }
+
+  /** Starts the nodes, and waits until they have a leader. */
+  static Side start(Bench bench, String name, Checkout build, Condition condition, Path data)
+      throws CommandException {
+    List<String> command = new ArrayList<>();
+    if (!condition.fsyncDelay().isZero()) {
+      command.addAll(LimitedDisk.withFsyncDelay(bench, condition.fsyncDelay()));
+    }
+    command.addAll(build.nodes().command());
+    Links links = new Links(condition);
+    KillableNodes nodes = null;
+    try {
+      nodes =
+          KillableNodes.start(bench.withNodeCommand(command), condition.followers(), data, links);
+      return new Side(bench, name, links, nodes);
+    } catch (CommandException failure) {
+      if (nodes != null) {
+        nodes.close();
+      }
+      links.close();
+      throw failure;
+    }
+  }
+
+  /**
+   * @param sources the checkout that has the drivers
+   */
+  void startClients(Checkout build, Path sources) throws CommandException {
+    for (Language language : Language.values()) {
+      List<String> command = language.command(build, sources, bench.scratch(), leader.toString());
+      String label = name + " (" + language.title() + ")";
+      drivers.put(language, new ApplicationProcess(bench, label, command));
+    }
+  }
+
+  void narrowLinks() {
+    links.narrow(leader);
+  }
+
+  BulkLoad startLoad(Call call) {
+    return new BulkLoad(bench, leader, call);
+  }
+
+  /** Makes a client repeat these calls side by side, each at least once. Does not wait. */
+  void begin(Language language, List<Call> calls, Duration length) {
+    String jobs = calls.stream().map(call -> call.job(length)).collect(Collectors.joining(","));
+    driver(language).send(jobs);
+  }
+
+  /** Waits for the outcomes of the next call that was begun. */
+  Timings await(Language language, Duration length) throws CommandException {
+    Timings timings = Timings.parse(driver(language).receive(length));
+    lastResponseNanos = System.nanoTime();
+    return timings;
+  }
+
+  /** Makes the call once, when the cluster has been idle. */
+  Timings callAfterIdleTime(Language language, Call call) throws CommandException {
+    Duration remaining = IDLE.minusNanos(System.nanoTime() - lastResponseNanos);
+    bench.pause(remaining.isNegative() ? Duration.ZERO : remaining);
+    begin(language, List.of(call), Duration.ZERO);
+    return await(language, Duration.ZERO);
+  }
+
+  /** Another leader would have other links, and would not get the bulk load. */
+  void requireFirstLeader() throws CommandException {
+    if (bench.statusNumber(leader, "epoch") != epoch) {
+      throw CommandException.failed("the nodes of " + name + " held an election");
+    }
+  }
+
+  private ApplicationProcess driver(Language language) {
+    return Objects.requireNonNull(drivers.get(language));
+  }
+
+  @Override
+  public void close() {
+    drivers.values().forEach(ApplicationProcess::close);
+    nodes.close();
+    links.close();
+  }
+}

@@ -1,0 +1,45 @@
+package io.quorate.bench.queues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CellTest {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "exactly at the bound, 500 500 500, 400 400 400, MET",
+    "just beyond the bound, 501 501 501, 400 400 400, SLOWER",
+    "beyond the bound despite noise, 780 800 820, 390 400 410, SLOWER",
+    "one outlier, 400 400 400 1400, 400 400 400, UNCLEAR",
+    "the other build is noisy, 520 520 520, 300 400 500, UNCLEAR",
+    "a single call, 900, 400 400 400, UNCLEAR",
+    "both are short, 25 25 25, 2 2 2, MET",
+    "only the other is short, 26 26 26, 2 2 2, SLOWER",
+    "one failure, 400 queue_timeout 400, 400 400 400, FAILS",
+    "a lost lock, 400 400 lock_lost, 400 400 400, FAILS",
+    "failures on both sides, queue_timeout, 400 queue_timeout, BOTH_FAIL",
+    "only the other build fails, 4600 4600, 400 queue_timeout, MET"
+  })
+  void writeIsJudgedAgainstTheOtherBuild(
+      String situation, String own, String other, CellVerdict verdict) {
+    assertThat(Cells.write(own, other).verdict()).as(situation).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "exactly at the bound, 200, 250 250 250, 600 600 600, MET",
+    "just beyond the bound, 200, 251 251 251, 600 600 600, ABOVE_LIMIT",
+    "three round trips on both sides, 200, 610 620 630, 610 620 630, ABOVE_LIMIT",
+    "one outlier, 200, 220 220 220 620, 600 600 600, UNCLEAR",
+    "only the other build fails, 200, 600 600 600, queue_timeout, ABOVE_LIMIT",
+    "failures on both sides, 200, queue_timeout, queue_timeout, FAILS",
+    "CPU time on near links, 2, 100 100 100, 100 100 100, MET",
+    "more than CPU time on near links, 2, 101 101 101, 100 100 100, ABOVE_LIMIT",
+    "within the limit but slower, 2, 90 90 90, 40 40 40, SLOWER"
+  })
+  void burstIsAlsoJudgedAgainstItsEarliestConfirmation(
+      String situation, double earliestMillis, String own, String other, CellVerdict verdict) {
+    assertThat(Cells.burst(earliestMillis, own, other).verdict()).as(situation).isEqualTo(verdict);
+  }
+}
