@@ -1,32 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Comparison, describeDelays } from '../../main/resources/io/quorate/http/page/comparison.js';
+import { describeDelays, startingCurve } from '../../main/resources/io/quorate/http/page/comparison.js';
 import { overloadNotice } from '../../main/resources/io/quorate/http/page/overload.js';
 
 /** @param {number[]} values */
 const medians = (...values) => values.map(p50 => ({ p50, p99: NaN }));
 
-/** @type {(writes: number, durationMs: number) => Parameters<Comparison['offer']>[0]} */
-const curve = (writes, durationMs) => ({ measured: [], delays: [], writes, durationMs });
+/** @type {(writes: number, maxMs: number) => Parameters<typeof startingCurve>[1]} */
+const curve = (writes, maxMs) => ({ times: [], delays: [[0, maxMs]], writes });
 
 const PREDICTED = medians(26, 63, 100, 137, 174);
 
-test("a slider's steps do not replace the curve from before", () => {
-  const comparison = new Comparison();
-  const first = curve(50, 4000);
-  comparison.offer(first);
-  comparison.offer(curve(30, 2000));
-  assert.equal(comparison.previous, first);
-
-  const settled = curve(300, 20_000);
-  comparison.offer(settled);
-  assert.equal(comparison.previous, settled);
+test('no curve of other delays replaces the one from the start', () => {
+  const first = startingCurve(undefined, curve(0, 200));
+  assert.equal(startingCurve(first, curve(300, 500)), first);
 });
 
-test('a curve of a few writes is not kept', () => {
-  const comparison = new Comparison();
-  comparison.offer(curve(3, 20_000));
-  assert.equal(comparison.previous, null);
+test('the curve from the start improves with more writes, and survives a reload', () => {
+  assert.equal(startingCurve(curve(0, 200), curve(30, 200)).writes, 30);
+  assert.equal(startingCurve(curve(300, 200), curve(30, 200)).writes, 300);
 });
 
 test('equal delays are named once', () => {

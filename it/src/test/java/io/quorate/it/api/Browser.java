@@ -124,6 +124,21 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     driver().get(url);
   }
 
+  void reload() {
+    driver().navigate().refresh();
+  }
+
+  /** Clicks a button that downloads a file of this name, and returns the file once it is whole. */
+  Path download(String button, Path file) {
+    driver()
+        .executeCdpCommand(
+            "Browser.setDownloadBehavior",
+            Map.of("behavior", "allow", "downloadPath", String.valueOf(file.getParent())));
+    clickButton(button);
+    Eventually.asserted(() -> assertThat(file).isNotEmptyFile());
+    return file;
+  }
+
   /** Opens a tab, and continues in it. */
   void newTab() {
     driver().switchTo().newWindow(WindowType.TAB);

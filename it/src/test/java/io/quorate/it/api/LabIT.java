@@ -60,7 +60,7 @@ final class LabIT {
     String leader = page.leader();
     String settings = page.settings();
     for (int number = 1; number <= exercises.size(); number++) {
-      browser.click("option[value='#exercise-" + number + "']");
+      page.chooseExercise(number);
       if (number > 1) {
         page.reset();
       }
@@ -71,7 +71,7 @@ final class LabIT {
           .doesNotContain("See:", "Why:");
       assertThat(page.count("#timeline .fault")).as("faults after a reset").isZero();
       assertTaskAndControlsShareAScreen();
-      browser.type("#exercise input", "guess " + number, Keys.TAB);
+      browser.type("#exercise textarea", "guess " + number, Keys.TAB);
       Browser.activate(
           () -> {
             browser.click("#exercise summary");
@@ -82,9 +82,9 @@ final class LabIT {
           .doesNotContain("`", "*", "](", ".md", "<!--");
       exercises.get(number - 1).perform();
     }
-    browser.click("option[value='#exercise-1']");
+    page.chooseExercise(1);
     says("Note the medians");
-    assertThat(browser.evaluate("document.querySelector('#exercise input').value"))
+    assertThat(browser.evaluate("document.querySelector('#exercise textarea').value"))
         .as("the prediction, after other exercises and resets")
         .isEqualTo("guess 1");
     assertThat(browser.consoleErrors()).isEmpty();
@@ -196,6 +196,9 @@ final class LabIT {
         "#outage",
         "An election needs 5 of 6 nodes, because writes use w=1. 4 nodes are connected. Start one node.");
     assertThat(browser.text("#leadership")).doesNotContainIgnoringCase("promote");
+    browser.slide("Write quorum", "4 of 5 followers");
+    browser.awaitText("#exercise .controls", "Not changed: no leader is serving.");
+    browser.awaitText("#exercise output", "1 of 5 followers");
     screenshots("lab-no-leader");
 
     says("Start one of the two stopped nodes");
@@ -203,13 +206,17 @@ final class LabIT {
     page.leader();
     page.awaitWritesWithoutLoss();
     assertThat(browser.text("#outage")).isEmpty();
+    Eventually.asserted(
+        () -> assertThat(browser.text("#exercise .controls")).doesNotContain("Not changed"));
   }
 
   private void staleRead() {
     String follower = page.firstFollower();
     says("Set the delay of " + shortName(follower) + " to 1000 ms, both sliders");
     setDelay(follower, 1000);
-    assertThat(runCommands()).contains("no such key").endsWith("\nnew\n");
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      assertThat(runCommands()).contains("no such key").endsWith("\nnew\n");
+    }
   }
 
   private void splitTheNetwork() throws IOException {
@@ -231,10 +238,9 @@ final class LabIT {
 
   private void versions() throws IOException {
     says("All six nodes hold 20");
-    assertThat(runCommands())
-        .startsWith("20\n".repeat(6))
-        .containsPattern("\"skipped\":[1-9]")
-        .contains("overtaken_keys");
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      assertThat(runCommands()).matches("(20\n){6}skipped: [1-9]\\d?\n");
+    }
     browser.awaitText("#exercise #arrivals", "skipped as older");
     screenshots("lab-commands");
     page.openView("keys");
@@ -267,6 +273,7 @@ final class LabIT {
 
   private String failOverWithSlowLinks(int w) {
     setQuorum(w);
+    browser.awaitText("#health-margin", w == 0 ? "2 nodes may fail" : "One node may fail");
     setDelay("", 1000);
     says("Wait a few seconds, and kill the leader");
     Eventually.asserted(() -> assertThat(browser.text("#cluster")).containsPattern("\\d{4} ms"));
@@ -307,7 +314,7 @@ final class LabIT {
   }
 
   private void screenshots(String name) throws IOException {
-    for (int width : new int[] {390, 1400}) {
+    for (int width : new int[] {320, 1400}) {
       browser.screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"), width, "light");
     }
     browser.resize(1400, 900);

@@ -6,10 +6,6 @@ import static io.quorate.it.api.PlaygroundPage.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.support.util.Eventually;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +29,7 @@ final class PlaygroundIT {
   @Test
   @Timeout(240)
   void pictureControlsTheClusterByMouseTouchAndKeyboard(@TempDir Path directory) throws Exception {
-    String url = page.open("--topology=0-10,10-20");
+    page.open("--topology=0-10,10-20");
     String first = page.leader();
     String settings = page.settings();
     String follower = page.firstFollower();
@@ -55,7 +51,7 @@ final class PlaygroundIT {
     browser.screenshot(SCREENSHOTS.resolve("play-1400-light.png"), 1400, "light");
     browser.resize(1400, 900);
     otherViewsWorkWithAStoppedNode();
-    Path session = save(url, directory.resolve("session.html"));
+    Path session = page.save(directory);
     resetWithoutEnoughData(first, follower);
     assertThat(page.settings()).isEqualTo(settings);
     browser.screenshot(SCREENSHOTS.resolve("play-390-light.png"), 390, "light");
@@ -126,14 +122,6 @@ final class PlaygroundIT {
     page.reset();
     browser.awaitText("#summary", shortName(first) + " leads, and both followers");
     page.awaitWritesWithoutLoss();
-  }
-
-  private static Path save(String url, Path file) throws Exception {
-    return HttpClient.newHttpClient()
-        .send(
-            HttpRequest.newBuilder(URI.create(url + "play/session.html")).build(),
-            BodyHandlers.ofFile(file))
-        .body();
   }
 
   private void replay(Path session, String firstLeader, String killed) {

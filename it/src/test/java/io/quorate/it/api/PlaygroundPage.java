@@ -8,6 +8,7 @@ import io.quorate.it.support.util.Jars;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,11 @@ final class PlaygroundPage implements AfterEachCallback {
 
   /** Presses Reset, and waits until the page has reloaded and shows a leader and its writes. */
   void reset() {
-    browser.clickButton("Reset");
+    resetWith("Reset");
+  }
+
+  void resetWith(String button) {
+    browser.clickButton(button);
     Eventually.asserted(
         RESET_LIMIT,
         () ->
@@ -108,6 +113,15 @@ final class PlaygroundPage implements AfterEachCallback {
 
   static String node(String id) {
     return "[data-node='" + id + "']";
+  }
+
+  Path save(Path directory) {
+    return browser.download(
+        "Save this session as one file", directory.resolve("quorate-session.html"));
+  }
+
+  void chooseExercise(int number) {
+    Browser.activate(() -> browser.click("option[value='#exercise-" + number + "']"));
   }
 
   void openView(String name) {

@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -34,6 +36,9 @@ final class PlayClients implements AutoCloseable {
   private final Supplier<Round> round;
   private final AtomicLong values = new AtomicLong();
   private final List<Thread> threads = new ArrayList<>();
+
+  /** Keys that are no longer checked. The clients delete them before they write any new ones. */
+  private final Queue<String> retiredKeys = new ConcurrentLinkedQueue<>();
 
   /** The node that last served a read for the checker; owned by the checker's thread. */
   private @Nullable NodeUrl lastResponsiveNode;
@@ -62,12 +67,17 @@ final class PlayClients implements AutoCloseable {
         NodeUrl node = nodes.get(random.nextInt(nodes.size()));
         Round current = round.get();
         String recheckKey = current.toRead(false);
+        String retiredKey = recheckKey == null ? retiredKeys.poll() : null;
         String key = key(current, random.nextInt(KEYS));
         int draw = random.nextInt(10);
         if (recheckKey != null) {
           if (!read(client, current, node, recheckKey, Kind.CONFIRMED_READ)) {
             current.readLater(recheckKey);
           }
+        } else if (retiredKey != null) {
+          // With the default quorum, because the page shows deletes like any other write.
+          Request delete = Request.ofKey("DELETE", retiredKey).withParameter("timeout", "2s");
+          client.execute(node, delete, RESPONSE_TIMEOUT);
         } else if (draw < 1) {
           String uniqueKey = key(current, KEYS) + values.get() + "-" + random.nextInt(1_000_000);
           write(current, node, uniqueKey);
@@ -123,7 +133,7 @@ final class PlayClients implements AutoCloseable {
   }
 
   /**
-   * Reads all keys of a round that is over, and then deletes them.
+   * Reads all keys of a round that is over, and then has the clients delete them.
    *
    * @return whether all could be read
    */
@@ -137,7 +147,7 @@ final class PlayClients implements AutoCloseable {
     boolean all =
         IntStream.range(0, KEYS).allMatch(number -> readAnywhere(ended, key(ended, number)));
     if (all) {
-      ended.keys().forEach(this::delete);
+      retiredKeys.addAll(ended.keys());
     }
     return all;
   }
@@ -155,14 +165,6 @@ final class PlayClients implements AutoCloseable {
       }
     }
     return false;
-  }
-
-  /** Deletes a key that is no longer checked. */
-  private void delete(String key) {
-    NodeUrl node = lastResponsiveNode;
-    if (node != null) {
-      client.execute(node, Request.ofKey("DELETE", key).withParameter("w", "0"), RESPONSE_TIMEOUT);
-    }
   }
 
   @Override

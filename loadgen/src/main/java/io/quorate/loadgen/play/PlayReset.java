@@ -31,6 +31,7 @@ final class PlayReset {
   private final StopSignal stop;
   private final NodeUrl firstLeader;
   private final List<NodeUrl> firstFollowers;
+  private final JsonNode firstConfig;
   private final Request firstSettings;
 
   /** Takes the cluster's current leader and settings as the start. */
@@ -47,7 +48,8 @@ final class PlayReset {
     this.stop = stop;
     this.firstLeader = cluster.leader();
     this.firstFollowers = cluster.followers();
-    ObjectNode settings = send(firstLeader, Request.get("/v1/config")).deepCopy();
+    this.firstConfig = send(firstLeader, Request.get("/v1/config"));
+    ObjectNode settings = firstConfig.deepCopy();
     // The response omits unset zone settings, and shows an automatic quorum as a number.
     settings.putIfAbsent("write_zones", settings.numberNode(1));
     settings.putIfAbsent("leader_zone", settings.nullNode());
@@ -56,6 +58,22 @@ final class PlayReset {
       settings.put("write_quorum", "auto");
     }
     this.firstSettings = Request.patchJson("/v1/config", settings.toString());
+  }
+
+  /** How the cluster differs from its start, as a clause; empty if it does not. */
+  synchronized String changes() {
+    if (!playground.events().isEmpty()) {
+      return "there have been faults since the last reset";
+    }
+    try {
+      if (!send(firstLeader, Request.get("/v1/status")).path("role").asText().equals("leader")) {
+        return "another node leads";
+      }
+      boolean isSame = send(firstLeader, Request.get("/v1/config")).equals(firstConfig);
+      return isSame ? "" : "the settings have changed";
+    } catch (CommandException unavailable) {
+      return "the first leader does not serve";
+    }
   }
 
   synchronized void run() throws CommandException {

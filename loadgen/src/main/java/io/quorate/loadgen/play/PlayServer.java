@@ -55,7 +55,7 @@ final class PlayServer implements AutoCloseable {
   private final Playground playground;
   private final Supplier<SessionChecker.Verdict> verdict;
   private final PlayReset reset;
-  private final SessionLog log = new SessionLog();
+  private final SessionLog log = new SessionLog(System::nanoTime);
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
   private final FiguresReader figuresReader;
@@ -120,6 +120,8 @@ final class PlayServer implements AutoCloseable {
             .getResponseHeaders()
             .set("content-disposition", "attachment; filename=\"quorate-session.html\"");
         respond(exchange, OK, TYPES.getOrDefault("html", ""), log.html());
+      } else if (path.equals("/play/changes")) {
+        respond(exchange, OK, "text/plain; charset=utf-8", reset.changes());
       } else if (path.startsWith("/play/")) {
         act(exchange, path.substring("/play/".length()).split("/", -1));
       } else {

@@ -1,55 +1,144 @@
 package io.quorate.loadgen.play;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.json.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.zip.GZIPOutputStream;
 
-/** Records the events sent to the page, for offline replay from a single file. Thread-safe. */
+/**
+ * Records the events sent to the page, for offline replay from a single file. Thread-safe.
+ *
+ * <p>The file's recording is {@code {"endMs": ..., "parts": [{"fromMs": ..., "gzip": ...}]}}. Each
+ * part holds about a minute, as Base64 of a compressed array of {@code [milliseconds, kind,
+ * event]}. Times count from the start of the session.
+ */
 final class SessionLog {
 
-  /** An hour of figures and of verdicts, twice a second each, and of the timeline's polls. */
-  private static final int MAX_EVENTS = 4 * 3_600 + 1_800;
+  /** Fields that the replay never reads. They change constantly, so they would double the file. */
+  static final Set<String> OMITTED_FIELDS =
+      Set.of(
+          "applied_version",
+          "completions",
+          "confirmed_version",
+          "held_back_by",
+          "in_flight",
+          "injected_delay_error_us",
+          "lease_left_ms",
+          "network_round_trip_us",
+          "round_trip",
+          "sent_bytes");
+
+  private static final long KEPT_MILLIS = Duration.ofHours(3).toMillis();
+  private static final long PART_MILLIS = Duration.ofMinutes(1).toMillis();
 
   /** Of the writes in an event, this many are kept. */
   private static final int MAX_WRITES = 12;
 
-  private final long beginNanos = System.nanoTime();
+  /** The page shows three digits of a latency. */
+  private static final MathContext SHOWN_DIGITS = new MathContext(3);
 
-  /** Each as JSON: {@code [milliseconds, "kind", event]}. */
-  private final Deque<String> events = new ArrayDeque<>();
+  private record Part(long fromMillis, long toMillis, String gzip) {}
+
+  private final LongSupplier nanoClock;
+  private final long beginNanos;
+  private final Deque<Part> parts = new ArrayDeque<>();
+
+  /** The events that are in no part yet, each as JSON. */
+  private final List<String> events = new ArrayList<>();
+
+  /** When the next part begins. */
+  private long fromMillis;
+
+  private long endMillis;
+
+  SessionLog(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    this.beginNanos = nanoClock.getAsLong();
+  }
 
   synchronized void add(String kind, String json) {
-    long millis = (System.nanoTime() - beginNanos) / 1_000_000;
-    String event = kind.equals("figures") ? withFewWrites(json) : json;
-    events.add("[" + millis + ",\"" + kind + "\"," + event + "]");
-    if (events.size() > MAX_EVENTS) {
-      events.remove();
+    long millis = Duration.ofNanos(nanoClock.getAsLong() - beginNanos).toMillis();
+    if (millis - fromMillis >= PART_MILLIS) {
+      parts.add(pack());
+      parts.removeIf(part -> part.toMillis() < millis - KEPT_MILLIS);
+      events.clear();
+      fromMillis = millis;
+    }
+    JsonNode event = Json.parse(json.getBytes(StandardCharsets.UTF_8));
+    if (kind.equals("figures")) {
+      shrinkFigures(event);
+    }
+    events.add(Json.compact(List.of(millis, kind, event)));
+    endMillis = millis;
+  }
+
+  private static void shrinkFigures(JsonNode figures) {
+    for (String field : OMITTED_FIELDS) {
+      figures.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
+    }
+    if (figures.path("writes") instanceof ArrayNode writes) {
+      while (writes.size() > MAX_WRITES) {
+        writes.remove(0);
+      }
+      writes.forEach(write -> round(write.withArrayProperty("ack_us")));
     }
   }
 
-  /** Figures end with an array of writes, of which the last ones are enough for a picture. */
-  private static String withFewWrites(String json) {
-    String begin = "\"writes\":[";
-    int at = json.lastIndexOf(begin);
-    if (at < 0) {
-      return json;
+  private static void round(ArrayNode micros) {
+    for (int index = 0; index < micros.size(); index++) {
+      if (micros.get(index).isNumber()) {
+        BigDecimal rounded = micros.get(index).decimalValue().round(SHOWN_DIGITS);
+        micros.set(index, rounded.longValue());
+      }
     }
-    int first = at + begin.length();
-    int from = json.length();
-    for (int write = 0; write < MAX_WRITES && from > first; write++) {
-      from = Math.max(first, json.lastIndexOf("{\"token\"", from - 1));
-    }
-    return json.substring(0, first) + json.substring(from);
   }
 
-  /** A self-contained page with styles, scripts and the recording. */
+  private Part pack() {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(packed)) {
+      gzip.write(("[" + String.join(",", events) + "]").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return new Part(
+        fromMillis, endMillis, Base64.getEncoder().encodeToString(packed.toByteArray()));
+  }
+
+  synchronized String recording() {
+    List<Part> all = new ArrayList<>(parts);
+    all.add(pack());
+    return Json.compact(
+        Map.of(
+            "endMs",
+            endMillis,
+            "parts",
+            all.stream()
+                .map(part -> Map.of("fromMs", part.fromMillis(), "gzip", part.gzip()))
+                .toList()));
+  }
+
+  /**
+   * A self-contained page with styles, scripts and the recording. The browser has the student's
+   * work, and puts it in place of the comment.
+   */
   String html() {
-    List<String> all;
-    synchronized (this) {
-      all = new ArrayList<>(events);
-    }
-    String recording = String.join(",\n", all).replace("</", "<\\/");
     return PageFiles.text("index.html")
         .replaceAll("<(link|script) .*\n", "")
         .replace(
@@ -57,12 +146,12 @@ final class SessionLog {
             "<style>\n"
                 + PageFiles.text("page.css")
                 + PageFiles.text("play.css")
-                + "</style>\n<header>")
+                + "</style>\n<!-- exercises -->\n<header>")
         .replace(
             "</main>",
-            "</main>\n<script type=\"application/json\" id=\"recording\">["
-                + recording
-                + "]</script>\n"
+            "</main>\n<script type=\"application/json\" id=\"recording\">"
+                + recording()
+                + "</script>\n"
                 + ReplayModules.html());
   }
 }

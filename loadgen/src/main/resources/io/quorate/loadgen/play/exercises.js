@@ -1,7 +1,13 @@
 // Shows the numbered sections of the lab sheet, docs/learn/lab.md, one at a time, and resets the playground.
 
+import { ChartKeeper } from './chartkeeper.js';
+import { startingCurve } from './comparison.js';
 import { button, element } from './dom.js';
-import { act } from './playfeed.js';
+import { addPart, quorumChart } from './main.js';
+import { beginExercise, currentExercise, readNote, writeNote } from './notebook.js';
+import { onPlay } from './play.js';
+import { act, send } from './playfeed.js';
+import { saveSession } from './sessionfile.js';
 import { Workbench } from './workbench.js';
 
 /** The comment in an exercise that names its controls and figures. */
@@ -36,62 +42,137 @@ function exercisesOf(sheet) {
 const isAnswer = step => /^\*\*(See|Why):/.test(step);
 const stepsOf = steps => element('div', { class: 'steps' }, ...steps.map(step => element('div', {}, ...blocks(step))));
 
-/** By the exercise's title. They are kept in the history's state, which survives the reload after a reset. */
-const predictions = { ...history.state };
-const savePredictions = () => history.replaceState(predictions, '');
-
-/** The task, a field for the student's prediction, the workbench, and the answer once the student reveals it. */
-function exerciseView({ title, steps }, { controls, figures }) {
-  const prediction = element('input', { placeholder: 'Your prediction', 'aria-label': 'Your prediction', value: predictions[title] });
-  prediction.addEventListener('change', () => {
-    predictions[title] = prediction.value;
-    savePredictions();
-  });
-  const task = stepsOf(steps.filter(step => !isAnswer(step)));
-  task.firstChild.append(element('p', {}, prediction));
-  return [task, controls, figures, element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)))];
-}
-
 class Exercises {
   constructor(exercises) {
     this.exercises = exercises;
     this.workbench = new Workbench();
+    this.charts = new ChartKeeper(this.workbench.figures);
     this.choice = element('select', { class: 'wide', 'aria-label': 'Exercise', onchange: () => (location.hash = this.choice.value) },
       element('option', { value: '#lab' }, 'Choose an exercise'),
       ...exercises.map(({ title }, index) => element('option', { value: `#exercise-${index + 1}` }, title)));
     this.resetButton = button('Reset', () => this.reset());
+    this.resetButton.title = 'Undoes all faults and settings, and deletes all keys. Your predictions and charts stay.';
     this.feedback = element('p', { class: 'feedback', role: 'status' });
+    this.offer = element('div', { id: 'reset-offer', role: 'alert' });
+    this.prediction = element('textarea', { rows: 2, placeholder: 'Your prediction', 'aria-label': 'Your prediction' });
+    this.prediction.addEventListener('input', () => writeNote(this.exercise.title, 'prediction', this.prediction.value));
     this.steps = element('div', { id: 'exercise' });
     document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'data-views': 'lab', 'aria-labelledby': 'exercises-title' },
       element('div', { class: 'row' }, element('h2', { id: 'exercises-title' }, 'Exercises'), this.choice, this.resetButton,
-        element('small', { class: 'quiet' }, 'Reset undoes all faults and settings, and deletes all keys.')),
+        button('Save this session as one file', () => this.save())),
       this.feedback,
+      this.offer,
       this.steps));
     addEventListener('hashchange', () => this.show());
+    addEventListener('storage', () => this.showPrediction()); // another tab has written
+    addPart({ show: figures => this.showFigures(figures) });
+    onPlay(play => this.showPlay(play));
     this.show();
   }
 
   show() {
-    savePredictions();
     this.choice.selectedIndex = Math.max(0, [...this.choice.options].findIndex(option => option.value === location.hash));
-    const exercise = this.exercises[this.choice.selectedIndex - 1];
-    this.workbench.show(exercise?.needs ?? []);
-    this.steps.replaceChildren(...(exercise ? exerciseView(exercise, this.workbench) : []));
+    this.exercise = this.exercises[this.choice.selectedIndex - 1];
+    this.charts.open(this.exercise?.title ?? '');
+    this.workbench.show(this.exercise?.needs ?? []);
+    this.steps.replaceChildren(...(this.exercise ? this.view(this.exercise) : []));
+    this.showPrediction();
+    this.compare();
+    this.offerReset(this.exercise);
+  }
+
+  /** The task, a field for the student's prediction, the workbench, and the answer once the student reveals it. */
+  view({ title, steps }) {
+    const task = stepsOf(steps.filter(step => !isAnswer(step)));
+    task.firstChild.append(element('p', {}, this.prediction));
+    // A page that was hidden behind the terminal has not seen the student's writes.
+    const ontoggle = () => readNote(title, 'charts') || this.charts.follow();
+    const answer = element('details', { ontoggle }, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)));
+    return [task, this.workbench.controls, this.workbench.figures, answer];
+  }
+
+  showPrediction() {
+    const text = (this.exercise && readNote(this.exercise.title, 'prediction')) ?? '';
+    if (this.prediction.value !== text) this.prediction.value = text;
+  }
+
+  /** The playground's own clients use the default quorum, so any other write is the student's. */
+  showFigures({ config, writes }) {
+    const settings = JSON.stringify(config);
+    const hasActed = (this.settings && settings !== this.settings) || writes.some(write => write.w !== config.write_quorum);
+    if (hasActed) this.charts.follow();
+    this.settings = settings;
+    this.compare();
+  }
+
+  showPlay({ began_ms: runMs, faults }) {
+    const faultMs = faults.at(-1)?.at_ms;
+    if (runMs === this.runMs && faultMs > (this.faultMs ?? 0)) this.charts.follow();
+    this.faultMs = faultMs;
+    this.runMs = runMs;
+    this.charts.setRun(runMs);
+    this.compare();
+  }
+
+  /** Keeps the curve from the exercise's start until the next reset. */
+  compare() {
+    const { exercise, runMs } = this;
+    if (this.resetButton.disabled) return;
+    if (!exercise?.needs.includes('comparison') || !runMs || !quorumChart.curve) {
+      quorumChart.compareWith(null);
+      return;
+    }
+    const start = readNote(exercise.title, 'start');
+    const curve = startingCurve(start?.runMs === runMs ? start.curve : undefined, quorumChart.curve);
+    writeNote(exercise.title, 'start', { runMs, curve });
+    quorumChart.compareWith(curve);
+  }
+
+  /** The answers hold only from the starting state. The exercise that the student is doing has left that on purpose. */
+  async offerReset(exercise) {
+    this.offer.replaceChildren();
+    if (!exercise || exercise.title === currentExercise()) return;
+    const { ok, text: changes } = await send('GET', 'changes');
+    if (!ok || exercise !== this.exercise) return;
+    const begin = () => {
+      beginExercise(exercise.title);
+      this.offer.replaceChildren();
+    };
+    if (!changes) {
+      begin();
+      return;
+    }
+    this.offer.replaceChildren(element('div', { class: 'question row' },
+      element('span', { class: 'wide' }, `This exercise needs the cluster's starting state, but ${changes}.`),
+      button('Reset now', () => this.reset(), 'main'),
+      button('Continue without', begin)));
+  }
+
+  report(text, kind = '') {
+    this.feedback.className = `feedback ${kind}`;
+    this.feedback.textContent = text;
+  }
+
+  async save() {
+    this.charts.copy();
+    const exercises = this.exercises.map(({ title, steps }) => ({ title, question: stepsOf(steps.slice(0, 1)) }));
+    this.report(await saveSession(exercises), 'bad');
   }
 
   /** Reloading clears the charts and the forms. The address keeps the exercise. */
   async reset() {
+    this.charts.open(''); // the reset's own changes belong to no exercise
+    this.offer.replaceChildren();
     this.resetButton.disabled = true;
-    this.feedback.className = 'feedback';
-    this.feedback.textContent = 'Resetting…';
+    this.report('Resetting…');
     const problem = await act('reset');
     if (!problem) {
       location.reload();
       return;
     }
     this.resetButton.disabled = false;
-    this.feedback.className = 'feedback bad';
-    this.feedback.textContent = problem;
+    this.report(problem, 'bad');
+    this.charts.open(this.exercise?.title ?? '');
   }
 }
 

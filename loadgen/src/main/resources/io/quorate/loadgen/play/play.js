@@ -67,8 +67,7 @@ class Playground {
     this.stories = element('div', { class: 'stories' });
     document.querySelector('header').append(this.verdict);
     document.querySelector('main').append(element('section', { class: 'play', 'data-views': 'lab', 'aria-labelledby': 'checker-title' },
-      element('h2', { id: 'checker-title' }, 'What clients saw'), this.details, this.stories,
-      element('p', {}, element('a', { href: 'play/session.html', download: 'quorate-session.html' }, 'Save this session as one file'))));
+      element('h2', { id: 'checker-title' }, 'What clients saw'), this.details, this.stories));
   }
 
   async act(path) {
@@ -131,4 +130,11 @@ health.showProblems(false);
 setDefaultView('lab');
 const playground = new Playground();
 export const faultButtons = new FaultButtons(path => playground.act(path));
-followPlay(play => playground.show(play));
+const listeners = [play => playground.show(play)];
+
+/** Shares the feed, because a browser has only six connections to the playground for all its tabs. */
+export function onPlay(listener) {
+  listeners.push(listener);
+}
+
+followPlay(play => listeners.forEach(listener => listener(play)));

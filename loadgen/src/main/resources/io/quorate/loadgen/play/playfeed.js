@@ -10,12 +10,22 @@ export function followPlay(listener) {
   });
 }
 
+/**
+ * @param {string} method
+ * @param {string} path
+ * @returns {Promise<{ok: boolean, text: string}>} the text is the response's body, or why there is none
+ */
+export async function send(method, path) {
+  try {
+    const response = await fetch(`play/${path}`, { method });
+    return { ok: response.ok, text: await response.text() };
+  } catch {
+    return { ok: false, text: 'The playground does not respond. Run quorate play again.' };
+  }
+}
+
 /** Resolves to why the action failed; empty on success. */
 export async function act(path) {
-  try {
-    const response = await fetch(`play/${path}`, { method: 'POST' });
-    return response.ok ? '' : await response.text();
-  } catch {
-    return 'The playground does not respond. Run quorate play again.';
-  }
+  const { ok, text } = await send('POST', path);
+  return ok ? '' : text;
 }

@@ -5,31 +5,59 @@ const STEP_MS = 100;
 /** The longest time that the timeline shows. */
 const TIMELINE_MS = 600_000;
 
-const recorded = JSON.parse(document.getElementById('recording').textContent);
-const endMs = recorded.at(-1)?.[0] ?? 0;
+/** Its format is documented in SessionLog.java. */
+const { parts, endMs } = JSON.parse(document.getElementById('recording').textContent);
+const beginMs = parts[0]?.fromMs ?? 0;
 const listeners = { figures: [], play: [], events: [] };
-let nowMs = recorded[0]?.[0] ?? 0;
-let next = 0;
+let nowMs = beginMs;
 let onFiguresMissing = () => {};
 let lastFigures = 0;
+
+/** The unpacked events that are yet to be played, and the index of the part after them. */
+let upcoming = [];
+let nextPart = 0;
+
+/** The time to which the user has moved the slider; null once the replay is there. */
+let targetMs = beginMs;
+
+/** Hours of unpacked events would not fit a browser's memory, so each part is unpacked when it is needed. */
+async function unpack({ gzip }) {
+  const bytes = Uint8Array.from(atob(gzip), character => character.charCodeAt(0));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
+}
 
 function deliver([at, kind, event]) {
   if (kind === 'figures') lastFigures = at;
   listeners[kind].forEach(listener => listener(event));
 }
 
-function jump(target) {
+async function jump(target) {
+  const partAt = ms => Math.max(0, parts.findLastIndex(part => part.fromMs <= ms));
+  nextPart = partAt(target) + 1;
+  const recorded = (await Promise.all(parts.slice(partAt(target - TIMELINE_MS), nextPart).map(unpack))).flat();
   // Before the first event of a kind, there is nothing to replace what the page shows.
   const firstTimes = Object.keys(listeners).map(kind => recorded.find(event => event[1] === kind)?.[0] ?? 0);
   nowMs = Math.max(target, ...firstTimes);
   const past = recorded.filter(([at]) => at <= nowMs);
-  next = past.length;
+  upcoming = recorded.slice(past.length);
   // Each report of events covers only some seconds. The other kinds are complete.
-  past.filter(([at, kind]) => kind === 'events' && at > nowMs - TIMELINE_MS).forEach(deliver);
+  past.filter(([, kind]) => kind === 'events').forEach(deliver);
   for (const kind of ['figures', 'play']) {
     const newest = past.findLast(event => event[1] === kind);
     if (newest) deliver(newest);
   }
+}
+
+async function advance(stepMs) {
+  if (targetMs !== null) {
+    const target = targetMs;
+    targetMs = null;
+    await jump(target);
+  }
+  nowMs = Math.min(endMs, nowMs + stepMs);
+  if (upcoming.length === 0 && nextPart < parts.length) upcoming = await unpack(parts[nextPart++]);
+  while (upcoming.length > 0 && upcoming[0][0] <= nowMs) deliver(upcoming.shift());
+  if (nowMs - lastFigures > 1500 && nowMs < endMs) onFiguresMissing(nowMs - lastFigures);
 }
 
 export function follow(listener, missing) {
@@ -66,7 +94,20 @@ export function keyPath(key) {
   return key;
 }
 
-export function showPlayer(header) {
+function inMinutes(ms) {
+  const seconds = Math.floor(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+/** Each chart gets a document tree of its own, because it has the same ids as the replay's. */
+function showCharts() {
+  for (const host of document.querySelectorAll('#work .still')) {
+    host.attachShadow({ mode: 'open' }).append(document.querySelector('style').cloneNode(true), host.firstChild.content);
+  }
+}
+
+export async function showPlayer(header) {
+  showCharts();
   // A recording has neither activity nor keys.
   header.querySelectorAll('[data-view=activity], [data-view=keys]').forEach(link => link.remove());
   const container = header.appendChild(document.createElement('div'));
@@ -74,15 +115,15 @@ export function showPlayer(header) {
   const clock = document.createElement('output');
   const slider = document.createElement('input');
   slider.type = 'range';
+  slider.min = beginMs;
   slider.max = endMs;
   slider.setAttribute('aria-label', 'Time in the recording');
-  slider.addEventListener('input', () => jump(Number(slider.value)));
-  container.append('A saved session ', slider, clock);
-  setInterval(() => {
-    if (!slider.matches(':active') && nowMs < endMs) nowMs += STEP_MS;
-    slider.value = nowMs;
-    clock.textContent = `${Math.round(nowMs / 1000)} of ${Math.round(endMs / 1000)} s`;
-    while (next < recorded.length && recorded[next][0] <= nowMs) deliver(recorded[next++]);
-    if (nowMs - lastFigures > 1500 && nowMs < endMs) onFiguresMissing(nowMs - lastFigures);
-  }, STEP_MS);
+  slider.addEventListener('input', () => (targetMs = Number(slider.value)));
+  container.append(beginMs > 0 ? `A saved session, without its first ${Math.round(beginMs / 60_000)} min ` : 'A saved session ', slider, clock);
+  for (;;) {
+    await advance(slider.matches(':active') ? 0 : STEP_MS);
+    if (targetMs === null) slider.value = nowMs;
+    clock.textContent = `${inMinutes(nowMs)} of ${inMinutes(endMs)} min`;
+    await new Promise(done => setTimeout(done, STEP_MS));
+  }
 }

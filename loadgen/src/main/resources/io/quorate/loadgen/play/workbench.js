@@ -1,7 +1,7 @@
 // Moves the controls and the figures that an exercise needs beside its task, and back afterwards.
 
 import { byId, element } from './dom.js';
-import { quorumChart, settings } from './main.js';
+import { settings } from './main.js';
 import { faultButtons } from './play.js';
 
 /**
@@ -52,7 +52,6 @@ export class Workbench {
       this.#borrow(CONTROLS[name] ?? [], this.controls);
       this.#borrow(FIGURES[name] ?? [], this.figures);
     }
-    quorumChart.keepPreviousCurve(names.includes('comparison'));
   }
 
   /**

@@ -1,34 +1,79 @@
 package io.quorate.loadgen.play;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.charts.json.Json;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** A session is one file that needs nothing else. */
 final class SessionLogTest {
 
-  private final SessionLog log = new SessionLog();
+  private long nanos;
+  private final SessionLog log = new SessionLog(() -> nanos);
 
   @Test
-  void fileContainsTheEventsAndReferencesNoOtherFile() {
+  void fileContainsTheEventsAndReferencesNoOtherFile() throws IOException {
     log.add("play", "{\"text\":\"</script><b>\"}");
     String html = log.html();
-    assertThat(html)
-        .contains("\"play\",{\"text\":\"<\\/script><b>\"}]")
-        .contains("showPlayer")
-        .doesNotContain("=\"page/");
+    assertThat(html).contains(log.recording(), "showPlayer").doesNotContain("=\"page/");
     assertThat(html.split("</script>", -1)).as("scripts").hasSize(4);
+    assertThat(firstEvents()).isEqualTo("[[0,\"play\",{\"text\":\"</script><b>\"}]]");
   }
 
   @Test
-  void onlyTheLastWritesOfAnEventAreKept() {
-    StringBuilder writes = new StringBuilder();
-    for (int number = 1; number <= 40; number++) {
-      writes.append(number == 1 ? "" : ",").append("{\"token\":\"1.").append(number).append("\"}");
-    }
-    log.add("figures", "{\"status\":{},\"writes\":[" + writes + "]}");
-    assertThat(log.html())
-        .contains("\"writes\":[{\"token\":\"1.29\"},", "{\"token\":\"1.40\"}]}]")
+  void threeHoursAreKeptAndOlderPartsAreDropped() throws IOException {
+    recordUntil(Duration.ofHours(3));
+    assertThat(firstEvents()).startsWith("[[0,");
+
+    recordUntil(Duration.ofHours(4));
+    assertThat(firstPart().path("fromMs").asLong()).isEqualTo(Duration.ofHours(1).toMillis());
+  }
+
+  @Test
+  void figuresKeepOnlyTheirLastWritesAndWhatThePageShows() throws IOException {
+    String writes =
+        IntStream.rangeClosed(1, 40)
+            .mapToObj(number -> "{\"token\":\"1." + number + "\",\"ack_us\":[123456,null]}")
+            .collect(Collectors.joining(","));
+    String status = "{\"followers\":[{\"lag\":1,\"sent_bytes\":2},{\"sent_bytes\":3}]}";
+    log.add("figures", "{\"status\":" + status + ",\"writes\":[" + writes + "]}");
+    assertThat(firstEvents())
+        .contains("[{\"lag\":1},{}]", "[{\"token\":\"1.29\",\"ack_us\":[123000,null]},", "1.40")
         .doesNotContain("1.28");
+  }
+
+  @Test
+  void replayReadsNoOmittedField() {
+    ReplayModules.sources()
+        .forEach(
+            (name, source) ->
+                assertThat(source).as(name).doesNotContain(SessionLog.OMITTED_FIELDS));
+  }
+
+  private void recordUntil(Duration end) {
+    for (; nanos <= end.toNanos(); nanos += Duration.ofSeconds(10).toNanos()) {
+      log.add("play", "{}");
+    }
+  }
+
+  private JsonNode firstPart() {
+    return Json.parse(log.recording().getBytes(UTF_8)).path("parts").path(0);
+  }
+
+  private String firstEvents() throws IOException {
+    byte[] packed = Base64.getDecoder().decode(firstPart().path("gzip").asText());
+    try (InputStream events = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+      return new String(events.readAllBytes(), UTF_8);
+    }
   }
 }

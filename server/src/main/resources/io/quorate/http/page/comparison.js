@@ -1,19 +1,16 @@
-// Keeps the quorum chart's curve from before a change of the delays, so that a student can compare the two.
+// Chooses the quorum chart's curve from the start of an exercise, with which a student compares a change of the delays.
 
 /**
  * @typedef {{ p50: number, p99: number }} Percentiles in milliseconds; not finite if unknown
  * @typedef {[number, number] | null} Delay a link's range in milliseconds; null if its follower is unavailable
  * @typedef {object} Curve
- * @property {Percentiles[]} measured by quorum, from w=1
+ * @property {Percentiles[]} times by quorum, from w=1
  * @property {Delay[]} delays by follower
- * @property {number} writes how many writes were measured
- * @property {number} durationMs how long the delays applied
+ * @property {number} writes how many writes were measured; 0 if the times are predicted
  */
 
-/** Delays that applied for less than this were only a slider's step on the way to another value. */
-const SETTLED_MS = 8000;
-
-const MIN_WRITES = 10;
+/** A curve of this many writes has its 99th percentiles, so it is as good as any earlier one. */
+const ENOUGH_WRITES = 100;
 
 /** @param {Delay} delay */
 function describeDelay(delay) {
@@ -37,17 +34,23 @@ export function describeDelays(delays) {
   return distinct.map(text => `${texts.filter(other => other === text).length} × ${text}`).join(', ');
 }
 
-export class Comparison {
-  /** @type {Curve | null} */
-  previous = null;
+/**
+ * @param {Delay[]} one
+ * @param {Delay[]} other
+ */
+export function areSameDelays(one, other) {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
 
-  /**
-   * Keeps a curve whose delays have just changed, unless a better one is already kept.
-   * @param {Curve} curve
-   */
-  offer(curve) {
-    if (curve.writes >= MIN_WRITES && (this.previous === null || curve.durationMs >= SETTLED_MS)) {
-      this.previous = curve;
-    }
+/**
+ * The first curve decides the delays. Only a measurement of the same delays replaces it, and only a good one.
+ * @param {Curve | undefined} kept
+ * @param {Curve} current
+ */
+export function startingCurve(kept, current) {
+  if (kept === undefined) {
+    return current;
   }
+  const isAsGood = current.writes >= Math.min(kept.writes, ENOUGH_WRITES);
+  return isAsGood && areSameDelays(kept.delays, current.delays) ? current : kept;
 }

@@ -2,8 +2,8 @@
 
 import { button, byId, element } from './dom.js';
 
-/** Null if the browser blocks storage. */
-function storage() {
+/** @returns {Storage | null} null if the browser blocks storage */
+export function storage() {
   try {
     return localStorage;
   } catch {

@@ -15,7 +15,7 @@ const ROLE_LABELS = {
   follower: ['follower'],
   candidate: ['candidate'],
   leaderless: ['has no leader', 'no leader'],
-  paused: ['paused'],
+  paused: ['frozen: its process or machine did not run', 'frozen'],
   removed: ['removed'],
 };
 

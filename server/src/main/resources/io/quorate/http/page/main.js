@@ -48,6 +48,12 @@ const parts = [
   settings,
   leadership,
 ];
+
+/** Adds a part that has `show(figures)`. */
+export function addPart(part) {
+  parts.push(part);
+}
+
 const clusterHistory = new ClusterHistory();
 export const timeline = new Timeline(clusterHistory);
 const eventList = new EventList(clusterHistory);

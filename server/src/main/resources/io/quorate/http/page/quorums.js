@@ -1,6 +1,6 @@
 // The median and the 99th percentile of each quorum, measured and predicted.
 
-import { Comparison, describeDelays } from './comparison.js';
+import { areSameDelays, describeDelays } from './comparison.js';
 import { counted, element, inMs, onWidth, setText, shape } from './dom.js';
 import { overloadNotice } from './overload.js';
 import { predicted, quorumTimes } from './prediction.js';
@@ -12,6 +12,9 @@ const OPENING_MS = 2000;
 
 /** With fewer writes, the 99th percentile would be just the slowest one. */
 const MIN_WRITES_FOR_P99 = 100;
+
+/** With fewer writes, the prediction is a better curve to compare with. */
+const MIN_WRITES_FOR_CURVE = 10;
 
 const HEIGHT = 258;
 const TOP = 34;
@@ -29,7 +32,7 @@ export class QuorumChart {
     this.container = container;
     this.text = text;
     this.writes = [];
-    this.comparison = null;
+    this.start = null;
     this.notice = element('p', { id: 'overload', class: 'feedback', role: 'status' });
     container.after(this.notice);
     onWidth(container, width => {
@@ -38,10 +41,22 @@ export class QuorumChart {
     });
   }
 
-  /** Sets whether a change of the delays leaves the previous curve in the chart. Forgets the curve that was kept. */
-  keepPreviousCurve(keeps) {
-    this.comparison = keeps ? new Comparison() : null;
-    this.draw();
+  /** The current curve; null before the first figures. */
+  get curve() {
+    if (!this.delays) return null;
+    const writes = this.writes.length < MIN_WRITES_FOR_CURVE ? 0 : this.writes.length;
+    return { times: writes > 0 ? this.measured : this.expected, delays: this.delays, writes };
+  }
+
+  /** Shows this curve in grey whenever the delays differ from its own. Null shows none. */
+  compareWith(curve) {
+    const shown = this.previous;
+    this.start = curve;
+    if (JSON.stringify(this.previous) !== JSON.stringify(shown)) this.draw();
+  }
+
+  get previous() {
+    return this.start && !areSameDelays(this.start.delays, this.delays) ? this.start : null;
   }
 
   show(figures) {
@@ -54,11 +69,9 @@ export class QuorumChart {
       const own = config.followers?.[follower.id] ?? config;
       return follower.state === 'streaming' ? [own.min_delay_ms, own.max_delay_ms] : null;
     });
-    if (JSON.stringify(delays) !== JSON.stringify(this.delays)) {
-      this.comparison?.offer({ measured: this.measured, delays: this.delays, writes: this.writes.length, durationMs: now - this.changedAt });
+    if (!areSameDelays(delays, this.delays)) {
       // Writes that are still in flight had the old delays.
       this.measuresFrom = now + (this.delays ? Math.max(0, ...this.delays.flat()) : OPENING_MS);
-      this.changedAt = now;
       this.delays = delays;
       this.expected = predicted(delays);
       this.writes = [];
@@ -85,14 +98,14 @@ export class QuorumChart {
     const panels = [['p50', 'Median'], ['p99', '99th percentile']].map(([statistic, title]) => this.panel(statistic, title, width));
     const svg = shape('svg', { viewBox: `0 0 ${this.width} ${sideBySide ? HEIGHT : 2 * HEIGHT + 12}`, 'aria-hidden': 'true' }, ...panels);
     panels[1].setAttribute('transform', sideBySide ? `translate(${width + 24} 0)` : `translate(0 ${HEIGHT + 12})`);
-    const previous = this.comparison?.previous;
-    const legend = previous ? element('p', { class: 'legend quiet' }, `■ before, with delays of ${describeDelays(previous.delays)}`) : '';
+    const { previous } = this;
+    const legend = previous ? element('p', { class: 'legend quiet' }, `■ before, ${previous.writes > 0 ? 'with' : 'predicted from'} delays of ${describeDelays(previous.delays)}`) : '';
     this.container.replaceChildren(legend, svg, this.table());
   }
 
   /** The previous curve's values for the current quorums; empty if there is no such curve. */
   previousValues(statistic) {
-    return this.comparison?.previous?.measured.slice(0, this.measured.length).map(times => times[statistic]) ?? [];
+    return this.previous?.times.slice(0, this.measured.length).map(times => times[statistic] ?? NaN) ?? [];
   }
 
   panel(statistic, title, width) {
@@ -141,7 +154,7 @@ export class QuorumChart {
   /** The same data as a table, for screen readers. */
   table() {
     const cells = (tag, texts) => element('tr', {}, ...texts.map(text => element(tag, {}, text)));
-    const previous = this.comparison?.previous ? ['p50', 'p99'].map(statistic => this.previousValues(statistic)) : [];
+    const previous = this.previous ? ['p50', 'p99'].map(statistic => this.previousValues(statistic)) : [];
     return element('div', { class: 'hidden' }, element('table', {},
       element('caption', {}, 'Latency by write quorum'),
       cells('th', ['w', 'median', 'predicted', '99th percentile', 'predicted', ...(previous.length > 0 ? ['median before', '99th percentile before'] : [])]),

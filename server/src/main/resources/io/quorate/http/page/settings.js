@@ -1,7 +1,9 @@
 // Controls for the write quorum, the injected delays and a small write load.
 
 import { request, keyPath } from './api.js';
-import { counted, element, inMs } from './dom.js';
+import { describeDelays } from './comparison.js';
+import { counted, element, inMs, setText } from './dom.js';
+import { nodeText, sentence } from './format.js';
 import { guard, injectsDelay } from './guard.js';
 import { shortName } from './names.js';
 
@@ -9,6 +11,9 @@ import { shortName } from './names.js';
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
 const EVERY_MS = 50;
+
+/** How long the failure of a change is shown. The controls show the real settings afterwards, too. */
+const PROBLEM_SHOWN_MS = 8000;
 
 function nearest(ms) {
   return STEPS.reduce((best, step, index) => (Math.abs(step - ms) < Math.abs(STEPS[best] - ms) ? index : best), 0);
@@ -53,16 +58,24 @@ function delayEffect(settings, config) {
   return effects.join(' ');
 }
 
+/** One line, because the server's explanation of an outage would push the controls that end it off the screen. */
+function describeFailure({ status, json, problem }) {
+  if (status > 0 && status < 500) return sentence(`not changed: ${nodeText(problem)}`);
+  if (json == null || json.code === 'change_unconfirmed' || json.code === 'outcome_unknown') return 'The change was not confirmed.';
+  return 'Not changed: no leader is serving.';
+}
+
 export class Settings {
   constructor(form) {
     this.problem = element('p', { class: 'feedback bad', role: 'alert' });
     this.quorum = slider('Write quorum w: wait for', 1, w => this.propose(this.quorum.row, () => ({ write_quorum: w })), w => `${w} of ${counted(Number(this.quorum.input.max), 'follower')}`);
     this.automatic = element('input', { type: 'checkbox', onchange: () => this.propose(this.automaticRow, config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
     this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
-    this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
+    this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showValues() }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
     this.maxDelay = slider('to', STEPS.length - 1, () => this.changeDelays(this.maxDelay), index => inMs(STEPS[index]), 'Injected delay, up to');
-    this.delayGroup = element('div', { class: 'delays', 'data-views': 'lab' }, element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links), this.minDelay.row, this.maxDelay.row);
+    this.ownDelays = element('small', { id: 'own-delays' });
+    this.delayGroup = element('div', { class: 'delays', 'data-views': 'lab' }, element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links, this.ownDelays), this.minDelay.row, this.maxDelay.row);
     this.refusal = element('p', { class: 'feedback bad' });
     this.traffic = element('input', { type: 'checkbox', onchange: () => this.write() });
     form.addEventListener('submit', event => event.preventDefault());
@@ -87,18 +100,24 @@ export class Settings {
     this.config = config;
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
-    if (!this.isProposing(this.quorum.row)) this.quorum.set(config.write_quorum);
-    if (!this.isProposing(this.automaticRow)) this.automatic.checked = status.write_quorum_mode === 'automatic';
+    this.isAutomatic = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
       this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, shortName(name))));
     }
-    this.showDelays();
+    this.showValues();
   }
 
-  showDelays() {
-    const own = this.config?.followers?.[this.links.value] ?? this.config;
-    if (!own) return;
+  /** Sets the controls to the last known settings. */
+  showValues() {
+    if (!this.config) return;
+    if (!this.isProposing(this.quorum.row)) this.quorum.set(this.config.write_quorum);
+    if (!this.isProposing(this.automaticRow)) this.automatic.checked = this.isAutomatic;
+    const exceptions = Object.entries(this.config.followers ?? {})
+      .filter(([id]) => id !== this.links.value)
+      .map(([id, link]) => `${shortName(id)} has ${describeDelays([[link.min_delay_ms, link.max_delay_ms]])}`);
+    setText(this.ownDelays, exceptions.length > 0 ? `but ${exceptions.join(', ')}` : '');
+    const own = this.config.followers?.[this.links.value] ?? this.config;
     if (!this.isProposing(this.minDelay.row)) this.minDelay.set(nearest(own.min_delay_ms), inMs(own.min_delay_ms));
     if (!this.isProposing(this.maxDelay.row)) this.maxDelay.set(nearest(own.max_delay_ms), inMs(own.max_delay_ms));
   }
@@ -121,7 +140,7 @@ export class Settings {
     });
   }
 
-  /** Outside a lab, sends only what the user has confirmed. After a cancellation, the next status resets the controls. */
+  /** Outside a lab, sends only what the user has confirmed. After a cancellation, the controls return to the settings. */
   async propose(row, settingsFor) {
     if (guard.isLab) {
       this.change(settingsFor);
@@ -131,19 +150,30 @@ export class Settings {
       const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings, this.config);
       if (await guard.confirm(row, effect)) this.change(() => settings);
       if (this.proposed === settings) this.proposed = null;
+      if (!this.changing) this.showValues();
     }
   }
 
   /** Sends changes in order, each derived from the result of the one before, so that one slider cannot undo another. */
   async change(settingsFor) {
     const changing = Promise.resolve(this.changing).then(async () => {
-      const { ok, json, problem } = await request('PATCH', 'v1/config', JSON.stringify(settingsFor(this.config ?? {})));
-      if (ok) this.config = json;
-      this.problem.textContent = ok ? '' : problem;
+      const settings = settingsFor(this.config ?? {});
+      const response = await request('PATCH', 'v1/config', JSON.stringify(settings));
+      if (response.ok) this.config = response.json;
+      if (response.ok && 'write_quorum' in settings) this.isAutomatic = settings.write_quorum === 'auto';
+      this.showProblem(response.ok ? '' : describeFailure(response));
     });
     this.changing = changing;
     await changing;
-    if (this.changing === changing) this.changing = null;
+    if (this.changing !== changing) return;
+    this.changing = null;
+    this.showValues(); // during an outage, no status would correct a refused value
+  }
+
+  showProblem(text) {
+    this.problem.textContent = text;
+    clearTimeout(this.problemTimer);
+    this.problemTimer = setTimeout(() => (this.problem.textContent = ''), PROBLEM_SHOWN_MS);
   }
 
   async write() {
@@ -155,5 +185,6 @@ export class Settings {
       this.refusal.textContent = response.ok ? '' : response.problem;
       await new Promise(done => setTimeout(done, EVERY_MS));
     }
+    this.refusal.textContent = '';
   }
 }

@@ -1,0 +1,137 @@
+package io.quorate.it.api;
+
+import static io.quorate.it.api.PlaygroundPage.shortName;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.support.util.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.openqa.selenium.Keys;
+
+/** The playground keeps a student's work. The steps share a playground, which is slow to start. */
+@Isolated(Browser.NEEDS_STABLE_NETWORK)
+@Tag("soak")
+final class StudentWorkIT {
+
+  private static final Path SCREENSHOTS = Path.of("target", "pictures");
+  private static final String PREDICTION = "w=5 waits\n</script> & $& w=4 does not";
+  private static final String FIRST_CURVE = "before, with delays of 0 to 200 ms";
+  private static final double MAX_ATTACHMENT_BYTES = 15e6;
+
+  @RegisterExtension private final Browser browser = new Browser();
+  @RegisterExtension private final PlaygroundPage page = new PlaygroundPage(browser);
+
+  @Test
+  @Timeout(300)
+  void workSurvivesReloadsAndResetsAndBeginsTheSavedSession(@TempDir Path directory)
+      throws IOException {
+    String url = page.open();
+    page.chooseExercise(2);
+    predictionSurvivesAReloadAndANewTab(url);
+    curveFromTheStartStays();
+    anotherExerciseOffersAReset();
+    savedSessionBeginsWithTheWork(directory);
+    assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  private void predictionSurvivesAReloadAndANewTab(String url) {
+    Browser.activate(() -> browser.type("#exercise textarea", PREDICTION));
+    browser.reload();
+    awaitPrediction();
+    browser.newTab();
+    browser.open(url + "#exercise-2");
+    awaitPrediction();
+  }
+
+  private void awaitPrediction() {
+    Eventually.asserted(
+        () ->
+            assertThat(browser.evaluate("document.querySelector('#exercise textarea')?.value"))
+                .isEqualTo(PREDICTION));
+  }
+
+  private void curveFromTheStartStays() throws IOException {
+    awaitMeasurement();
+    String follower = page.firstFollower();
+    browser.click("#exercise option[value='" + follower + "']");
+    browser.slide("to", "500 ms");
+    browser.awaitText("#exercise #cost", FIRST_CURVE);
+    awaitMeasurement(); // of the halfway state
+    browser.slide("Injected delay, from", "500 ms");
+    Eventually.asserted(() -> assertThat(page.settings()).contains("\"min_delay_ms\":500"));
+    awaitMeasurement();
+    assertThat(browser.text("#exercise #cost")).contains(FIRST_CURVE);
+
+    page.openView("cluster");
+    page.openView("lab");
+    browser.awaitText("#exercise #cost", FIRST_CURVE);
+    browser.reload();
+    browser.awaitText("#exercise #cost", FIRST_CURVE);
+    browser.awaitText("#exercise .delays", "but " + shortName(follower) + " has 500 ms");
+    assertThat(browser.text("#reset-offer")).as("in the exercise that is being done").isEmpty();
+    screenshots("work-curve");
+  }
+
+  private void awaitMeasurement() {
+    Eventually.asserted(
+        () -> assertThat(browser.text("#cost-text")).containsPattern("\\d\\d writes"));
+  }
+
+  private void anotherExerciseOffersAReset() throws IOException {
+    page.chooseExercise(3);
+    browser.awaitText("#reset-offer", "the settings have changed");
+    screenshots("work-offer");
+    page.resetWith("Reset now");
+    assertThat(browser.evaluate("fetch('play/changes').then(reply => reply.text())")).isEmpty();
+
+    String leader = page.leader();
+    page.pressFault("kill");
+    page.leader(leader);
+    page.awaitElement("#exercise #close-up .vote");
+    page.chooseExercise(2);
+    browser.awaitText("#reset-offer", "there have been faults");
+    browser.clickButton("Continue without");
+    assertThat(browser.text("#reset-offer")).isEmpty();
+  }
+
+  private void savedSessionBeginsWithTheWork(Path directory) throws IOException {
+    browser.open(page.save(directory).toUri().toString());
+    browser.awaitText(".player", "A saved session");
+    assertThat(browser.evaluate("document.body.firstElementChild.id")).isEqualTo("work");
+    assertThat(browser.text("#work section:nth-of-type(1)")).contains("No prediction", "No chart");
+    assertThat(browser.text("#work section:nth-of-type(2) blockquote")).isEqualTo(PREDICTION);
+    assertThat(chartOf(2)).contains(FIRST_CURVE);
+    assertThat(chartOf(3)).contains("Outage", "killed");
+
+    String bytesPerMilli =
+        "(json => json.length / JSON.parse(json).endMs)(document.querySelector('#recording').text)";
+    assertThat(Double.parseDouble(browser.evaluate(bytesPerMilli)) * Duration.ofHours(3).toMillis())
+        .as("the size of three hours")
+        .isLessThan(MAX_ATTACHMENT_BYTES);
+
+    browser.type(".player input", Keys.END);
+    page.awaitElement("#close-up .vote");
+    screenshots("work-session");
+  }
+
+  private String chartOf(int exercise) {
+    String charts = "#work section:nth-of-type(" + exercise + ") .still";
+    assertThat(page.count(charts)).as("charts of exercise %d", exercise).isOne();
+    return browser.evaluate(
+        "document.querySelector('" + charts + "').shadowRoot.lastChild.textContent");
+  }
+
+  private void screenshots(String name) throws IOException {
+    for (int width : new int[] {320, 1400}) {
+      browser.screenshot(SCREENSHOTS.resolve(name + "-" + width + ".png"), width, "light");
+    }
+    browser.resize(1400, 900);
+  }
+}
