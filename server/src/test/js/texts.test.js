@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clientName, printable } from '../../main/resources/io/quorate/http/page/format.js';
+import { attachedKeysText } from '../../main/resources/io/quorate/http/page/deletion.js';
+import { clientName, keyText, printable } from '../../main/resources/io/quorate/http/page/format.js';
 import { learnNames, shortName, withShortNames } from '../../main/resources/io/quorate/http/page/names.js';
 
 test('names are as short as they can be while they differ', () => {
@@ -15,6 +16,21 @@ test('names are as short as they can be while they differ', () => {
 
 test('a key cannot hide or reorder text', () => {
   assert.equal(printable('é\n\u202etxt\u200b'), 'é\\u000a\\u202etxt\\u200b');
+});
+
+test('keys that differ only in spaces look different', () => {
+  const keys = ['a b', 'a  b', ' a b', 'a b ', 'a\u00a0b', 'a␣␣b', 'a / b'];
+  assert.deepEqual(keys.map(keyText), ['a b', 'a␣␣b', '␣a b', 'a b␣', 'a\\u00a0b', 'a\\u2423\\u2423b', 'a␣/␣b']);
+});
+
+test("a lease's delete counts the keys that it cannot name", () => {
+  const holders = { held: true, confirmed: true, restricted: false, holder: null, waiting: 0, waiters: [] };
+  /** @param {object} fields */
+  const text = fields => attachedKeysText({ ok: true, body: { ...holders, ...fields } });
+  assert.equal(text({ attached_keys: 0 }), '');
+  assert.match(text({ attached_keys: 12, attached: ['a'] }), /its 12 attached keys .*: “a” and 11 more\.$/);
+  assert.match(text({ attached_keys: 0, restricted: true }), /outside your token's prefix/);
+  assert.match(attachedKeysText({ ok: false, problem: 'no response' }), /not known/);
 });
 
 test("a forwarder's address is not shown as the client's", () => {

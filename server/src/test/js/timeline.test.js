@@ -104,6 +104,21 @@ test('an outage keeps its length when the leader that ended it dies', () => {
   assert.deepEqual(history.outages, [known]);
 });
 
+test('an outage stays when all nodes restart, and keeps its beginning when they restart in turn', () => {
+  const seen = { now_ms: 4000, outages: [{ from_ms: 1000, to_ms: 4000, ongoing: true, estimated: true }] };
+  const restarted = [node('a', { started_ms: 6000, roles: [span('leader', 7000, 9000)] })];
+  assert.match(incidentsOf(merged(seen, { nodes: restarted }, {}), ALWAYS)[0]?.text ?? '', /for at least 3.0 s/);
+
+  const later = { from_ms: 3000, to_ms: 9000, ongoing: true, estimated: true };
+  const history = merged(seen, { nodes: [node('a', { started_ms: 3000 })], outages: [later] });
+  assert.deepEqual(history.outages, [{ ...later, from_ms: 1000 }]);
+});
+
+test('what a node that was cut off took for an outage is dropped', () => {
+  const seen = { now_ms: 4000, outages: [{ from_ms: 1000, to_ms: 4000, ongoing: true, estimated: true }] };
+  assert.deepEqual(merged(seen, { nodes: [node('a', { roles: [span('leader', 0, 9000)] })] }).outages, []);
+});
+
 test('seeking back in a saved session forgets what came later', () => {
   const outages = [{ from_ms: 5000, to_ms: 5600, ongoing: false, estimated: false }];
   assert.deepEqual(merged({ outages }, { now_ms: 4000 }).outages, []);

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { collectWrites } from '../../main/resources/io/quorate/http/page/pastwrites.js';
-import { bytesOf, editableOf, excerpt, indentJson } from '../../main/resources/io/quorate/http/page/values.js';
+import {
+  bytesOf,
+  editableOf,
+  excerpt,
+  fromBase64,
+  indentJson,
+  toText,
+} from '../../main/resources/io/quorate/http/page/values.js';
 
 const ENTRY = { key: 'k', epoch: 1, version: 1 };
 
@@ -26,6 +33,16 @@ test('indenting JSON changes only white space', () => {
     indentJson('{"2":9007199254740993,"1":[ ],"a":["{ \\" ,",1.0]}'),
     '{\n  "2": 9007199254740993,\n  "1": [],\n  "a": [\n    "{ \\" ,",\n    1.0\n  ]\n}',
   );
+});
+
+test('words are not Base64', () => {
+  assert.deepEqual(['hello world', 'helloworld', 'a===', 'aGk=aGk='].map(fromBase64), [null, null, null, null]);
+  assert.deepEqual(fromBase64('aGVs\nbG8=\n'), new TextEncoder().encode('hello'));
+});
+
+test('only bytes that survive a text area convert to text', () => {
+  assert.equal(toText(new TextEncoder().encode('\ufeffé\n')), '\ufeffé\n');
+  assert.deepEqual([Uint8Array.of(255), Uint8Array.of(13)].map(toText), [null, null]);
 });
 
 test('bytes that a text area would change are edited as Base64', () => {

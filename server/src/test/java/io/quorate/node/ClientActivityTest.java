@@ -268,6 +268,8 @@ final class ClientActivityTest {
     assertThat(client(field(get("admin", "/v1/holders?key=attached"), "holder")))
         .isEqualTo("bob at 127.0.0.1");
     assertThat(get("admin", "/v1/holders?key=lease").getLong("attached_keys", 0)).isEqualTo(1);
+    assertThat(get("admin", "/v1/holders?key=lease").getStrings("attached"))
+        .containsExactly("attached");
     assertThat(get("admin", "/v1/holders?key=none").getBoolean("held", true)).isFalse();
   }
 

@@ -187,6 +187,12 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     click(By.xpath("//button[.='" + text + "']"));
   }
 
+  /** Clicks twice at the button's place, whatever the first click puts there. */
+  void doubleClickButton(String text, Duration between) {
+    WebElement target = driver().findElement(By.xpath("//button[.='" + text + "']"));
+    new Actions(driver()).moveToElement(target).click().pause(between).click().perform();
+  }
+
   /** Clicks a key or a folder in the key browser, by its full name. */
   void clickInListing(String name) {
     activate(() -> click(By.xpath("//*[@id='listing']//a[.='" + name + "']")));

@@ -111,6 +111,11 @@ final class PageIT {
     assertThat(browser.text("body")).doesNotContainPattern("\\d/\\p{XDigit}{12}");
     takeScreenshots("cluster");
 
+    browser.clickButton("Unlock");
+    browser.slide("Write quorum", "2 of 2 followers");
+    browser.awaitText(".question", "This stops writes now");
+    browser.clickButton("Cancel");
+
     watched.pause();
     browser.awaitText("#summary", "This node does not respond");
     browser.awaitText("#stale", "last known");
@@ -177,10 +182,8 @@ final class PageIT {
     putBack("and still expire", "which expires");
     assertThat(client.value("app/config", "")).contains("1\r\n2");
 
-    // The stored value is shown as Base64, and the same characters as text are another value.
-    browser.type("#editor select", "Text");
-    browser.awaitText("#value-facts", "not written yet");
     browser.type("#keys textarea", "draft");
+    browser.awaitText("#value-facts", "not written yet");
     edit("Read", "Your edits are not written yet");
     browser.clickButton("Keep editing");
     browser.clickInListing("app/lock");

@@ -51,7 +51,6 @@ class Exercises {
       element('option', { value: '#lab' }, 'Choose an exercise'),
       ...exercises.map(({ title }, index) => element('option', { value: `#exercise-${index + 1}` }, title)));
     this.resetButton = button('Reset', () => this.reset());
-    this.resetButton.title = 'Undoes all faults and settings, and deletes all keys. Your predictions and charts stay.';
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.offer = element('div', { id: 'reset-offer', role: 'alert' });
     this.prediction = element('textarea', { rows: 2, placeholder: 'Your prediction', 'aria-label': 'Your prediction' });
@@ -59,6 +58,7 @@ class Exercises {
     this.steps = element('div', { id: 'exercise' });
     document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'data-views': 'lab', 'aria-labelledby': 'exercises-title' },
       element('div', { class: 'row' }, element('h2', { id: 'exercises-title' }, 'Exercises'), this.choice, this.resetButton,
+        element('small', { class: 'quiet' }, 'Reset undoes all faults and settings, and deletes all keys.'),
         button('Save this session as one file', () => this.save())),
       this.feedback,
       this.offer,

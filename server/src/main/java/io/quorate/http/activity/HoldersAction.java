@@ -24,6 +24,7 @@ import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
  * writes, because a waiter leaves the queue before its write is confirmed.
  */
 public final class HoldersAction implements Action {
+  private static final int MAX_NAMED_KEYS = 10;
   private static final int MAX_LISTED_WAITERS = 100;
 
   /** Waiters are known only to the leader, and must find a new one before it can count them. */
@@ -100,10 +102,20 @@ public final class HoldersAction implements Action {
       json.writeStringField("lease", viewer.covers(lease) ? lease.toString() : null);
     }
     json.writeBooleanField("confirmed", isConfirmed(key) && (lease == null || isConfirmed(lease)));
-    json.writeNumberField(
-        "attached_keys", store.leases().keys(key).stream().filter(viewer::covers).count());
+    writeAttached(json, store.leases().keys(key).stream().filter(viewer::covers).toList());
     writeHolder(json, lease == null ? key : lease, viewer);
     writeWaiters(json, key, viewer);
+  }
+
+  private static void writeAttached(JsonGenerator json, List<Key> keys) throws IOException {
+    json.writeNumberField("attached_keys", keys.size());
+    if (!keys.isEmpty()) {
+      json.writeArrayFieldStart("attached");
+      for (Key key : keys.stream().sorted().limit(MAX_NAMED_KEYS).toList()) {
+        json.writeString(key.toString());
+      }
+      json.writeEndArray();
+    }
   }
 
   /** Whether confirmed reads show the newest write of the key. */

@@ -3,6 +3,9 @@
 /** A node responds to a read within the read's timeout, unless the node is frozen. */
 const READ_TIMEOUT_MS = 30_000;
 
+/** Above the default timeouts of writes and of administrative changes, within which a working node responds. */
+const CHANGE_TIMEOUT_MS = 15_000;
+
 /**
  * Sends a request. Resolves to the status, the parsed JSON and the error text, if any.
  * @param {string} method
@@ -12,7 +15,7 @@ const READ_TIMEOUT_MS = 30_000;
  * @param {AbortSignal} [signal]
  * @returns {Promise<{ok: boolean, status: number, json: unknown, problem: string}>}
  */
-export async function request(method, path, body, headers, signal) {
+export async function request(method, path, body, headers, signal = AbortSignal.timeout(CHANGE_TIMEOUT_MS)) {
   try {
     const response = await fetch(path, {
       method,

@@ -1,12 +1,14 @@
 // Reads, writes and deletes one key. Every change is conditional on the revision that the user has seen.
 
 import { keyPath, readNewest, request } from './api.js';
-import { button, counted, element, inLocalTime } from './dom.js';
+import { attachedKeysText } from './deletion.js';
+import { button, counted, element, inLocalTime, setText } from './dom.js';
 import { EarlierValues } from './earliervalues.js';
-import { printable } from './format.js';
+import { failureText, keyText, printable } from './format.js';
 import { guard } from './guard.js';
+import { inspect } from './poll.js';
 import { ValueField } from './valuefield.js';
-import { bytesOf, revisionOf } from './values.js';
+import { bytesOf, editableOf, revisionOf, toText } from './values.js';
 
 /**
  * When an entry expires; empty if it never does.
@@ -22,10 +24,25 @@ function describeEntry(entry) {
   return `revision ${revisionOf(entry)}${expiry && `, which expires ${expiry}`}`;
 }
 
-/** A change may have reached the leader although its response is lost. */
-function describeFailedChange({ status, json, problem }) {
-  const isLost = status === 0 || (status >= 500 && json == null);
-  return isLost ? `The outcome is unknown: ${problem.trim() || `status ${status}`}. Read the key to find out.` : problem;
+function describeFailedChange(response) {
+  return failureText(response, 'Read the key to find out.');
+}
+
+function describeWrite(key, replaced, { isBase64 }) {
+  const value = isBase64 ? 'the bytes that your Base64 encodes' : 'your text';
+  return replaced ? `The value of “${keyText(key)}” will be replaced by ${value}.` : `The key “${keyText(key)}” will be created with ${value}.`;
+}
+
+/** Shows another writer's value. */
+function describeValue(entry) {
+  const { text, isBase64 } = editableOf(entry);
+  if (text === '') return [element('p', { class: 'note' }, 'That value is empty.')];
+  return [element('p', { class: 'note' }, isBase64 ? 'That value, as Base64:' : 'That value:'), element('pre', { tabindex: 0 }, text)];
+}
+
+/** Only a key with a time to live can be a lease. */
+async function attachedKeysOf({ key, expires_at_ms: expiresAt }) {
+  return expiresAt ? attachedKeysText(await inspect('v1/holders', { key })) : '';
 }
 
 export class KeyEditor {
@@ -39,7 +56,9 @@ export class KeyEditor {
     this.changed = changed;
     /** The key and revision that the user has last read or written; null if there is none. */
     this.seen = null;
-    /** The earlier value that was put into the field, which is no edit of the user's; null if there is none. */
+    /** The key whose value, or absence, the field shows; null while the user has only typed a name. */
+    this.shownKey = null;
+    /** The bytes of the earlier value that was put into the field, which is no edit of the user's; null if there is none. */
     this.viewed = null;
     /** The entry or earlier value from which the text comes; null if the user has begun a new one. */
     this.source = null;
@@ -53,15 +72,24 @@ export class KeyEditor {
       putBack: write => this.unlessEdited(() => this.perform(key => this.putBack(key, write))),
     });
     this.feedback = element('p', { class: 'feedback', role: 'status' });
+    this.otherValue = element('div', { id: 'other-value' });
     this.choices = element('div', { class: 'row' });
+    this.outdated = element('p', { id: 'outdated', role: 'status' });
+    addEventListener('beforeunload', event => this.hasEdits && event.preventDefault());
     container.append(
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.readUnlessEdited())),
+      this.outdated,
       this.value.element,
       element('div', { class: 'row' },
         guard.protect(this.action('Write', key => this.writeText(key, this.seenOf(key)), 'main')),
         guard.protect(this.action('Delete', key => this.confirmDelete(key)))),
       this.feedback,
+      this.otherValue,
       this.choices);
+  }
+
+  get hasEdits() {
+    return this.value.isEdited && !(this.viewed && this.value.holds(this.viewed));
   }
 
   action(text, run, kind) {
@@ -92,6 +120,7 @@ export class KeyEditor {
   report(text, kind = '', ...choices) {
     this.feedback.textContent = printable(text);
     this.feedback.className = `feedback ${kind}`;
+    this.otherValue.replaceChildren();
     this.choices.replaceChildren(...choices);
   }
 
@@ -102,7 +131,10 @@ export class KeyEditor {
 
   rename() {
     this.name = this.key.value;
+    // Text typed over Base64 would be stored as other bytes.
+    if (this.value.content().isBase64 && !this.hasEdits) this.load(null);
     this.source = null;
+    this.showKey(null);
     this.selected('');
     this.earlier.clear();
     this.report('');
@@ -110,7 +142,7 @@ export class KeyEditor {
 
   /** Runs an action that replaces the text, once the user has agreed to lose any edits. */
   unlessEdited(run) {
-    if (!this.value.isEdited || (this.viewed && this.value.holds(this.viewed))) {
+    if (!this.hasEdits) {
       run();
       return;
     }
@@ -124,6 +156,33 @@ export class KeyEditor {
     if (!this.key.readOnly) this.unlessEdited(() => this.perform(key => this.read(key)));
   }
 
+  /** Reads the open key again, unless that would replace an edit or a question. */
+  refresh() {
+    if (this.shownKey !== null && !this.hasEdits && !this.key.readOnly) this.perform(key => this.read(key));
+  }
+
+  /**
+   * Marks the value once the key has another. A lock gets a new revision with each renewal, so the values decide.
+   * @param {string | undefined} revision the key's newest; undefined if it is absent
+   */
+  async noticeRevision(revision) {
+    const { shownKey: key, seen } = this;
+    if (key === null || this.key.readOnly || this.outdated.textContent || revision === this.comparedRevision) return;
+    const { ok, status, json, local } = await readNewest(keyPath(key));
+    if (key !== this.shownKey || seen !== this.seen || this.key.readOnly || local || !(ok || status === 404)) return;
+    this.comparedRevision = ok ? revisionOf(json) : undefined;
+    if (ok ? seen && this.value.isSaved(bytesOf(json)) : !seen) return;
+    const change = !ok ? 'has expired or was deleted' : seen ? 'has changed' : 'was created';
+    setText(this.outdated, `The key ${change} since you read it. Select Read for its current state.`);
+  }
+
+  /** Records that the field shows what the key has now; null if it shows no key. */
+  showKey(key) {
+    this.shownKey = key;
+    this.comparedRevision = this.seen ? revisionOf(this.seen) : undefined;
+    setText(this.outdated, '');
+  }
+
   /** @param {string} key */
   async open(key) {
     await this.cancelUnconfirmedWrite();
@@ -132,6 +191,7 @@ export class KeyEditor {
       this.name = this.key.value = key;
       this.earlier.clear();
       this.load(null);
+      this.showKey(null);
       await this.perform(() => this.read(key));
       this.key.scrollIntoView({ block: 'nearest' });
     });
@@ -142,10 +202,18 @@ export class KeyEditor {
   }
 
   async read(key) {
+    const { text } = this.value.content();
     const response = await readNewest(keyPath(key));
+    // The user may have typed while a slow node responded.
+    if (text === this.value.content().text) this.showRead(key, response);
+    else this.unlessEdited(() => this.showRead(key, response));
+  }
+
+  showRead(key, response) {
     const { ok, status, json, local } = response;
     if (ok || status === 404) {
       this.load(ok ? json : null);
+      this.showKey(key);
       this.earlier.show(key, this.seen);
     }
     if (ok) this.report(`Read ${describeEntry(json)}.${local ? ' No leader responded, so it may be stale.' : ''}`, local ? '' : 'good');
@@ -162,7 +230,7 @@ export class KeyEditor {
   view(write) {
     this.value.propose(write);
     this.source = write;
-    this.viewed = this.value.content();
+    this.viewed = bytesOf(write);
     this.report(`This is the value of revision ${revisionOf(write)}. Read shows the current one.`);
     this.key.scrollIntoView({ block: 'nearest' });
   }
@@ -170,7 +238,7 @@ export class KeyEditor {
   async putBack(key, earlier) {
     const replaced = this.seenOf(key);
     const keptExpiry = replaced && expiryOf(replaced);
-    const effect = `“${key}” will get the value of revision ${revisionOf(earlier)} again${keptExpiry ? `, and still expire ${keptExpiry}` : ''}.`;
+    const effect = `“${keyText(key)}” will get the value of revision ${revisionOf(earlier)} again${keptExpiry ? `, and still expire ${keptExpiry}` : ''}.`;
     await this.unlessExpiryIsLost(earlier, replaced, () => {
       this.view(earlier);
       return this.write(key, replaced, effect, bytesOf(earlier));
@@ -198,15 +266,14 @@ export class KeyEditor {
    * @param replaced the entry whose expiry and lease the value keeps; null to create the key
    * @param [exactBytes] are written in place of the text, which the user may change while the question is open
    */
-  async write(key, replaced, effect = replaced ? `The value of “${key}” will be replaced.` : `The key “${key}” will be created.`, exactBytes) {
+  async write(key, replaced, effect = describeWrite(key, replaced, this.value.content()), exactBytes) {
     this.report('');
-    const proposed = this.value.content();
     this.awaitsConfirmation = true;
     const confirmed = await guard.confirm(this.choices, printable(effect));
     this.awaitsConfirmation = false;
     if (!confirmed) return;
     this.report('Waiting for the response…');
-    const { text, isBase64, bytes } = exactBytes ? { ...proposed, bytes: exactBytes } : this.value.content();
+    const bytes = exactBytes ?? this.value.content().bytes;
     if (bytes == null) {
       this.report('The value is not Base64. Correct it, or choose Text.', 'bad');
       return;
@@ -216,8 +283,9 @@ export class KeyEditor {
     const response = await request('PUT', keyPath(key) + query, bytes, condition);
     const { ok, status, json } = response;
     if (ok) {
-      this.seen = this.source = { key, value: isBase64 ? undefined : text, expires_at_ms: replaced?.expires_at_ms, lease: replaced?.lease, ...json };
-      this.value.markSaved({ text, isBase64 });
+      this.seen = this.source = { key, value: toText(bytes) ?? undefined, expires_at_ms: replaced?.expires_at_ms, lease: replaced?.lease, ...json };
+      this.value.markSaved(bytes);
+      this.showKey(key);
       this.report(`${json.acks > 0 ? `Confirmed by ${counted(json.acks, 'follower')}` : 'Written at the leader'} as ${describeEntry(this.seen)}.`, 'good');
       this.earlier.show(key, this.seen);
       this.changed();
@@ -233,7 +301,9 @@ export class KeyEditor {
     const { ok, status, json, problem } = await readNewest(keyPath(key));
     if (ok) {
       this.report(`Not written: the key ${replaced ? 'has changed to' : 'already exists, with'} ${describeEntry(json)}.`, 'bad',
-        this.action('Load that value', () => this.read(key)), this.action('Overwrite it', () => this.writeText(key, json)));
+        button('Load that value', () => this.readUnlessEdited()), this.action('Overwrite it', () => this.writeText(key, json)));
+      this.otherValue.append(...describeValue(json));
+      this.choices.scrollIntoView({ block: 'nearest' });
     } else if (status === 404) {
       this.report('Not written: the key has expired or was deleted.', 'bad', this.action('Create it without expiry', () => this.write(key, null)));
     } else {
@@ -249,19 +319,30 @@ export class KeyEditor {
     }
     const revision = revisionOf(response.json);
     const changed = this.seenOf(key) && revisionOf(this.seen) !== revision;
-    this.report(`Delete “${key}”?${changed ? ' It has changed since you read it.' : ''}`, '',
-      guard.protect(this.action('Delete it', () => this.remove(key, revision), 'bad')), button('Cancel', () => this.report('')));
+    const attached = await attachedKeysOf(response.json);
+    this.report(`Delete “${keyText(key)}”?${changed ? ' It has changed since you read it.' : ''} ${attached}`.trim(), '',
+      guard.protect(this.action('Delete it', () => this.remove(response.json, attached), 'bad')), button('Cancel', () => this.report('')));
   }
 
-  async remove(key, revision) {
+  /** @param attached what the question said about the entry's attached keys */
+  async remove(entry, attached) {
+    const { key } = entry;
     if (guard.blocks(this.choices)) {
       this.report('');
       return;
     }
-    const response = await request('DELETE', keyPath(key), undefined, { 'If-Match': `"${revision}"` });
+    // Attaching a key leaves the lease's revision as it is, so the condition cannot notice that.
+    if ((await attachedKeysOf(entry)) !== attached) {
+      await this.confirmDelete(key);
+      return;
+    }
+    const response = await request('DELETE', keyPath(key), undefined, { 'If-Match': `"${revisionOf(entry)}"` });
     const { ok, status } = response;
     if (ok) {
-      this.load(null);
+      if (this.hasEdits) this.value.markSaved(new Uint8Array());
+      else this.load(null);
+      this.seen = this.source = null;
+      this.showKey(key);
       this.earlier.show(key, null);
     }
     this.report(ok ? 'Deleted.' : status === 412 ? 'Not deleted: the key has changed meanwhile.' : describeFailedChange(response), ok ? 'good' : 'bad');

@@ -51,8 +51,8 @@ export class EventList {
     new Poller({
       intervalMs: () => (currentView() === 'cluster' ? INTERVAL_MS : null),
       load: () => inspect('v1/events', { limit: '500' }),
-      arrived: (/** @type {EventReport} */ { events, incidents, truncated }) => {
-        this.#lines = incidents ? linesOf(this.#lines ?? [], { events, incidents }) : null;
+      arrived: (/** @type {EventReport} */ { events, incidents, truncated, now_ms }) => {
+        this.#lines = incidents ? linesOf(this.#lines ?? [], { events, incidents, now_ms }) : null;
         this.#caveat = truncated ? 'For older events, run quorate events.' : '';
         this.#draw();
       },
@@ -94,8 +94,9 @@ export class EventList {
   /** @param {Line} line */
   #incidentRow(line) {
     const id = line.steps[0]?.id ?? '';
+    const text = `${line.isCutShort ? `Last seen at ${clockTime(line.seenMs)}: ` : ''}${textOf(line)}`;
     if (line.steps.length < 2) {
-      return row(line, textOf(line));
+      return row(line, text);
     }
     const isExpanded = this.#expanded.has(id);
     const toggle = element(
@@ -103,7 +104,7 @@ export class EventList {
       { type: 'button', class: 'steps-toggle', 'aria-expanded': String(isExpanded), 'data-id': id },
       counted(line.steps.length, 'step'),
     );
-    return row(line, `${textOf(line)} `, toggle, isExpanded ? element('ol', {}, ...line.steps.map(eventRow)) : null);
+    return row(line, `${text} `, toggle, isExpanded ? element('ol', {}, ...line.steps.map(eventRow)) : null);
   }
 }
 

@@ -7,6 +7,14 @@ import { withShortNames } from './names.js';
 /** Characters that are invisible, or reorder the text around them. */
 const UNPRINTABLE = /[\p{Control}\p{Format}\p{Zl}\p{Zp}]/gu;
 
+const SPACE_MARK = '␣';
+
+/** Other kinds of space, and the mark itself. */
+const SPACE_LOOKALIKE = /(?! )[\p{Zs}␣]/gu;
+
+/** Spaces that a browser collapses, or that lie at an end of a key's or folder's name. */
+const HIDDEN_SPACES = / {2,}|(?<=^|\/) | (?=$|\/)/g;
+
 /** The id of a leadership, such as 2/cde66b248d50eeb: its epoch and a random number. */
 const LEADERSHIP_ID = /(?<![\w/])(?:(?:the )?(?:leadership|epoch) )?(\d+)\/[\da-f]{12,16}(?![\w/])/g;
 
@@ -16,9 +24,42 @@ const PROBLEM_KIND = /^[a-z]+(?:_[a-z]+)+: /;
 const CLOCK = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 
+/** @param {string} character */
+function escaped(character) {
+  return `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`;
+}
+
 /** @param {string} text */
 export function printable(text) {
-  return text.replace(UNPRINTABLE, character => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`);
+  return text.replace(UNPRINTABLE, escaped);
+}
+
+/**
+ * A key or prefix that looks like no other. A single space between words is visible as it is.
+ * @param {string} key
+ */
+export function keyText(key) {
+  return printable(key)
+    .replace(SPACE_LOOKALIKE, escaped)
+    .replace(HIDDEN_SPACES, spaces => SPACE_MARK.repeat(spaces.length));
+}
+
+/**
+ * Why a change has failed. A change may have reached the leader although its response is lost.
+ * @param {{status: number, json: unknown, problem: string}} response
+ * @param {string} remedy how to learn an unknown outcome
+ */
+export function failureText({ status, json, problem }, remedy) {
+  const isLost = status === 0 || (status >= 500 && json === null);
+  return isLost ? `The outcome is unknown: ${problem.trim() || `status ${status}`}. ${remedy}` : problem;
+}
+
+/**
+ * The result of an action, with its time, because the cluster may have changed since.
+ * @param {string} text
+ */
+export function dated(text) {
+  return text && `${clockTime(Date.now())} · ${text}`;
 }
 
 /** @param {string} text */

@@ -15,6 +15,20 @@ export function injectsDelay(config) {
   return [config, ...Object.values(config.followers ?? {})].some(link => link.max_delay_ms > 0);
 }
 
+/** The first click of a double click may put another button under the pointer, which the second must not press. */
+function ignoreStraySecondClicks() {
+  let first = null;
+  addEventListener('click', event => {
+    const control = event.target.closest?.('button, a');
+    if (event.detail <= 1) {
+      first = control;
+    } else if (control && control !== first) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }, { capture: true });
+}
+
 class Guard {
   constructor() {
     /** @type {'unknown' | 'lab' | 'locked' | 'unlocked'} */
@@ -24,6 +38,7 @@ class Guard {
     this.question = element('div', { class: 'question', role: 'alert' });
     // The focus stays on the control that raised the question, so Escape must work there too.
     addEventListener('keydown', event => event.key === 'Escape' && this.settle(false));
+    ignoreStraySecondClicks();
   }
 
   get isLab() {

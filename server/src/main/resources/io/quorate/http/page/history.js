@@ -17,6 +17,15 @@ export function overlap(one, other) {
   return one.from_ms <= other.to_ms && other.from_ms <= one.to_ms;
 }
 
+/**
+ * @param {Interval} span
+ * @param {Interval} period
+ */
+function coversMiddle(span, period) {
+  const middle = (period.from_ms + period.to_ms) / 2;
+  return span.from_ms <= middle && middle <= span.to_ms;
+}
+
 export class ClusterHistory {
   /** The time of the latest response; 0 before the first. */
   nowMs = 0;
@@ -50,7 +59,10 @@ export class ClusterHistory {
         event => event.kind !== 'outage' || !guesses.some(guess => overlap(guess, intervalOf(event))),
       ),
     );
-    this.#mergeOutages(report.outages.filter(outage => !guesses.includes(outage)));
+    this.#mergeOutages(
+      report.outages.filter(outage => !guesses.includes(outage)),
+      report,
+    );
     this.#mergeUnobserved(report.unobserved ?? []);
     this.#mergeWrites(report.writes);
   }
@@ -140,10 +152,36 @@ export class ClusterHistory {
     this.events = [...byId.values()].toSorted((one, other) => one.time_ms - other.time_ms).slice(-MAX_EVENTS);
   }
 
-  /** @param {Outage[]} outages */
-  #mergeOutages(outages) {
-    const ended = this.outages.filter(known => !known.ongoing && this.#isKept(known));
-    this.outages = [...ended.filter(known => !outages.some(outage => overlap(outage, known))), ...outages];
+  /**
+   * Nodes that have restarted know an outage only in part, or not at all. The rest stays as it was last reported,
+   * unless the reporting node turns out to have been merely cut off.
+   * @param {Outage[]} outages
+   * @param {EventReport} report
+   */
+  #mergeOutages(outages, { nodes, unobserved = [] }) {
+    const known = this.outages.filter(outage => this.#isKept(outage));
+    const refuting = [...this.#reportedLeaders(), ...unobserved];
+    const unreported = known
+      .filter(outage => !outages.some(other => overlap(other, outage)))
+      .map(outage => (outage.ongoing ? { ...outage, ongoing: false, isCutShort: true } : outage))
+      .filter(outage => !outage.isCutShort || !refuting.some(span => coversMiddle(span, outage)));
+    const rememberedSince = Math.min(...nodes.map(node => node.started_ms ?? Infinity));
+    const forgotten = known.filter(outage => outage.from_ms < rememberedSince);
+    const extended = outages.map(outage => ({
+      ...outage,
+      from_ms: Math.min(
+        outage.from_ms,
+        ...forgotten.filter(other => overlap(other, outage)).map(other => other.from_ms),
+      ),
+    }));
+    this.outages = [...unreported, ...extended];
+  }
+
+  /** The spans in which nodes have led by their own account. */
+  #reportedLeaders() {
+    return [...this.nodes.values()].flatMap(node =>
+      node.roles.filter(span => span.role === 'leader' && !span.estimated),
+    );
   }
 
   /**
@@ -151,16 +189,14 @@ export class ClusterHistory {
    * @param {Interval[]} periods
    */
   #mergeUnobserved(periods) {
-    const leaders = [...this.nodes.values()].flatMap(node => node.roles.filter(span => span.role === 'leader'));
-    const observed = [...this.outages, ...leaders.filter(span => !span.estimated)];
+    const observed = [...this.outages, ...this.#reportedLeaders()];
     const earlier = this.unobserved.filter(known => this.#isKept(known));
     const extended = periods.map(period => ({
       from_ms: Math.min(period.from_ms, ...earlier.filter(known => overlap(known, period)).map(known => known.from_ms)),
       to_ms: period.to_ms,
     }));
     this.unobserved = [...earlier.filter(known => !periods.some(period => overlap(known, period))), ...extended].filter(
-      ({ from_ms: from, to_ms: to }) =>
-        !observed.some(span => span.from_ms <= (from + to) / 2 && (from + to) / 2 <= span.to_ms),
+      period => !observed.some(span => coversMiddle(span, period)),
     );
   }
 

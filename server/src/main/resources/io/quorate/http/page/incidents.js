@@ -47,10 +47,11 @@ function isDuring({ time_ms: time }, outage) {
  * @returns {Incident}
  */
 function ofOutage(outage, events) {
-  const { from_ms: from, to_ms: to, ongoing, estimated } = outage;
+  const { from_ms: from, to_ms: to, ongoing, estimated, isCutShort } = outage;
   const results = events.filter(event => RESULTS.includes(event.kind) && isDuring(event, outage));
   const result = (ongoing ? undefined : results.findLast(event => event.kind === 'election_won')) ?? results.at(-1);
-  const length = `${estimated ? 'about ' : ''}${duration(to - from)}${ongoing ? ' so far' : ''}`;
+  const about = estimated ? 'about ' : '';
+  const length = `${isCutShort ? 'at least ' : about}${duration(to - from)}${ongoing ? ' so far' : ''}`;
   // A node that is cut off cannot tell whether the others have a leader.
   const claim = ongoing && estimated ? 'No leader is known to confirm writes' : 'No leader could confirm writes';
   return {

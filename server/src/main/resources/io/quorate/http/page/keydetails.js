@@ -1,4 +1,4 @@
-// Who holds the open key as a lock or a lease, who waits for it, and who has written or deleted it.
+// When the open key expires, who holds it as a lock or a lease, who waits for it, and who has written or deleted it.
 
 import { byId, counted, element } from './dom.js';
 import { clientName, duration, printable, timestamp } from './format.js';
@@ -14,6 +14,9 @@ const HOLDER_INTERVAL_MS = 1000;
 const AUDIT_INTERVAL_MS = 3000;
 const SHOWN_WRITES = 8;
 const MINUTE_MS = 60_000;
+
+/** The two ages of a holder that has never renewed may differ by this much. */
+const ROUNDING_MS = 10;
 const UNCONFIRMED = 'The latest write of this key is not confirmed yet, and may never take effect.';
 const RESTRICTED = 'Only an administrator sees other clients.';
 
@@ -30,12 +33,16 @@ const OPERATIONS = {
 
 export class KeyDetails {
   #key = '';
+  #revised;
 
   #pollers = [
     new Poller({
       intervalMs: () => (this.#isVisible() ? HOLDER_INTERVAL_MS : null),
       load: () => inspect('v1/holders', { key: this.#key }),
-      arrived: showHolders,
+      arrived: (/** @type {Holders} */ holders) => {
+        showHolders(holders);
+        this.#revised(holders.revision);
+      },
       failed: problem => {
         render(byId('holder'), note(`Whether a client holds this key is not known: ${printable(problem)}`));
         render(byId('waiters'));
@@ -48,6 +55,11 @@ export class KeyDetails {
       failed: problem => render(byId('key-history'), note(`The recent writes are not known: ${printable(problem)}`)),
     }),
   ];
+
+  /** @param {(revision: string | undefined) => void} revised receives the open key's newest revision, if it exists */
+  constructor(revised) {
+    this.#revised = revised;
+  }
 
   /** @param {string} key empty to show none */
   show(key) {
@@ -71,10 +83,11 @@ function showHolders(holders) {
     `${index + 1}. ${clientName(client)}`,
     duration(ms),
   ]);
-  const isLock = holders.expires_in_ms !== undefined || waiting > 0;
+  const isLock = isHeld(holders);
+  const description = isLock ? describeHolder(holders) : describeExpiry(holders);
   render(
     byId('holder'),
-    ...(isLock ? [element('h3', {}, 'Lock or lease'), describeHolder(holders)] : []),
+    ...(description ? [element('h3', {}, headingOf(holders)), description] : []),
     note(holders.confirmed === false ? UNCONFIRMED : ''),
   );
   render(
@@ -82,7 +95,36 @@ function showHolders(holders) {
     table(['waiting, in order', 'for'], rows, isLock && !holders.new_leader ? 'Nobody waits.' : ''),
     note(isLock && holders.new_leader ? 'The leader is new, so waiting clients may not have returned yet.' : ''),
     note(waiting > rows.length ? `And ${counted(waiting - rows.length, 'more client')}.` : ''),
-    note(isLock && holders.restricted ? RESTRICTED : ''),
+    note(description && holders.restricted ? RESTRICTED : ''),
+  );
+}
+
+/**
+ * Whether clients use the key as a lock or a lease. A time to live alone does not show that: a cached value has one too.
+ * @param {Holders} holders
+ */
+function isHeld({ waiting, lease, attached_keys: attached = 0, holder }) {
+  const isRenewed = holder ? holder.held_ms > holder.renewed_ms_ago + ROUNDING_MS : false;
+  return waiting > 0 || attached > 0 || lease !== undefined || isRenewed;
+}
+
+/** @param {Holders} holders */
+function headingOf({ waiting, attached_keys: attached }) {
+  if (waiting > 0) {
+    return 'Lock';
+  }
+  return attached ? 'Lease' : 'When it expires';
+}
+
+/** @param {Holders} holders */
+function describeExpiry({ holder, expires_in_ms: expiresIn }) {
+  if (expiresIn === undefined) {
+    return null;
+  }
+  const setter = holder && `${clientName(holder.client)}, ${duration(holder.renewed_ms_ago)} ago`;
+  return withDetail(
+    element('strong', {}, `Expires in ${duration(expiresIn)}`),
+    setter ? `Time to live set by ${setter}.` : '',
   );
 }
 

@@ -24,7 +24,7 @@ export class Keys {
     oninput: () => this.#typePrefix(),
   });
 
-  #details = new KeyDetails();
+  #details = new KeyDetails(revision => void this.#editor.noticeRevision(revision));
   #watch = new KeyWatch();
   #sizes = new FolderSizes(() => this.#draw());
   #editor = new KeyEditor(
@@ -58,6 +58,7 @@ export class Keys {
     byId('keys-refresh').addEventListener('click', () => {
       void this.#list();
       void this.#sizes.measure(this.#prefix);
+      this.#editor.refresh();
     });
     byId('keys-by-size').addEventListener('click', () => {
       this.#isBySize = !this.#isBySize;
@@ -121,10 +122,11 @@ export class Keys {
     }
   }
 
-  /** Lists again without dropping the pages that the user has added. */
+  /** Lists and measures again, without dropping the pages that the user has added. */
   #showChange() {
     const { folders, keys } = this.#listing;
     this.#details.show(this.#key);
+    void this.#sizes.measure(this.#prefix);
     void this.#list('', Math.min(MAX_PAGE_KEYS, Math.max(PAGE_KEYS, folders.length + keys.length + 1)));
   }
 

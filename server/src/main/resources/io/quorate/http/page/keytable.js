@@ -2,7 +2,7 @@
 
 import { byId, counted, element, inBytes } from './dom.js';
 import { expiryOf } from './editor.js';
-import { printable } from './format.js';
+import { keyText } from './format.js';
 import { render } from './render.js';
 import { keysAddress } from './views.js';
 import { withBar, withDetail } from './widgets.js';
@@ -26,7 +26,7 @@ export function drawPath({ prefix, key }) {
       'data-id': `step ${depth}`,
     };
     const isPartial = depth > 0 && !name.endsWith('/');
-    return element('a', attributes, printable(isPartial ? `${name}…` : name));
+    return element('a', attributes, keyText(isPartial ? `${name}…` : name));
   });
   render(byId('path'), ...steps);
 }
@@ -86,8 +86,8 @@ export function drawRows(rows, { prefix, key }) {
         'aria-current': !isFolder && name === key && 'true',
         'data-id': `${isFolder ? 'folder' : 'key'} ${name}`,
       },
-      element('span', { class: name !== parent && 'parent' }, printable(parent)),
-      printable(name.slice(parent.length)),
+      element('span', { class: name !== parent && 'parent' }, keyText(parent)),
+      keyText(name.slice(parent.length)),
     );
     const size = bytes === undefined ? 'unknown' : withBar(inBytes(bytes), bytes / largest);
     return element('tr', {}, element('td', {}, withDetail(link, detail)), element('td', {}, size));

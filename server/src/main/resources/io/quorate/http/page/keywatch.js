@@ -1,7 +1,7 @@
 // Shows the confirmed writes of the open folder as they happen.
 
 import { byId, element } from './dom.js';
-import { printable } from './format.js';
+import { keyText, printable } from './format.js';
 import { currentView, onView } from './views.js';
 
 const SHOWN_WRITES = 8;
@@ -96,7 +96,7 @@ export class KeyWatch {
       const { key, value = 'bytes' } = /** @type {{key: string, value?: string}} */ (write);
       const start = value.length > SHOWN_VALUE ? `${value.slice(0, SHOWN_VALUE)}…` : value;
       const change = element('span', { class: 'quiet' }, type === 'delete' ? 'deleted' : printable(start));
-      this.#add(element('li', {}, element('span', {}, printable(key)), change));
+      this.#add(element('li', {}, element('span', {}, keyText(key)), change));
     }
   }
 

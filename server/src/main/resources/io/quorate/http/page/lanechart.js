@@ -187,7 +187,7 @@ export class LaneChart {
       ...this.scale.extent(outage, 2),
       at: outage.from_ms,
       lengthMs: outage.to_ms - outage.from_ms,
-      text: `outage ${outage.estimated ? '~' : ''}${duration(outage.to_ms - outage.from_ms)}`,
+      text: `outage ${outage.estimated ? '~' : ''}${duration(outage.to_ms - outage.from_ms)}${outage.isCutShort ? ' or more' : ''}`,
     }));
     return shape(
       'g',

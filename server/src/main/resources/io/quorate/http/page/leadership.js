@@ -2,10 +2,13 @@
 
 import { request } from './api.js';
 import { button, counted, element, setText } from './dom.js';
-import { duration, nodeText } from './format.js';
+import { dated, duration, failureText, nodeText } from './format.js';
 import { guard } from './guard.js';
 import { shortName } from './names.js';
 import { missingVoters } from './outage.js';
+
+/** A comparison takes some seconds for each million keys. */
+const COMPARISON_TIMEOUT_MS = 120_000;
 
 /** When the replicas last agreed. Empty for a single node. */
 function agreementOf({ last_agreement_ms: ms, comparison_reason: reason, followers }) {
@@ -34,7 +37,7 @@ export class Leadership {
   }
 
   report(text, kind = '') {
-    this.feedback.textContent = nodeText(text);
+    this.feedback.textContent = dated(nodeText(text));
     this.feedback.className = `feedback ${kind}`;
     this.more.replaceChildren();
   }
@@ -86,16 +89,18 @@ export class Leadership {
     // A forced promotion has its own confirmation.
     if (force ? guard.blocks(this.more) : !(await guard.confirm(this.more, 'This node will start an election, and replace the leader if it wins.'))) return;
     this.report('Requesting votes…');
-    const { ok, json, problem } = await request('POST', `v1/promote?timeout=5s${force ? '&force=true' : ''}`);
-    this.report(ok ? `${shortName(json.id)} leads now, with epoch ${json.epoch}.` : problem, ok ? 'good' : 'bad');
+    const response = await request('POST', `v1/promote?timeout=5s${force ? '&force=true' : ''}`);
+    const { ok, json } = response;
+    if (ok) this.report(`${shortName(json.id)} became the leader, with epoch ${json.epoch}.`);
+    else this.report(failureText(response, 'The top of the page says which node leads.'), 'bad');
     if (json?.needed > json?.grants && !force) this.offerForce();
   }
 
   async compare() {
     this.report('Comparing…');
-    const { ok, json, problem } = await request('GET', 'v1/convergence?timeout=5s');
+    const { ok, json, problem } = await request('GET', 'v1/convergence?timeout=5s', undefined, {}, AbortSignal.timeout(COMPARISON_TIMEOUT_MS));
     if (!ok) this.report(problem, 'bad');
-    else if (json.converged) this.report(`All replicas agree on ${counted(json.keys, 'key')}.`, 'good');
-    else this.report(json.converged === false ? `They differ: ${json.reason}` : `Not known: ${json.reason}`, 'bad');
+    else if (json.converged) this.report(`All replicas agreed on ${counted(json.keys, 'key')}.`);
+    else this.report(json.converged === false ? `The replicas differed: ${json.reason}` : `Not known: ${json.reason}`, 'bad');
   }
 }

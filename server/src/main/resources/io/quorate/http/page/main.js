@@ -8,7 +8,7 @@ import { ClusterPicture } from './cluster.js';
 import { followEvents } from './eventfeed.js';
 import { EventList } from './eventlist.js';
 import { follow } from './feed.js';
-import { nodeText, sentence } from './format.js';
+import { dated, failureText, nodeText, sentence } from './format.js';
 import { guard, injectsDelay } from './guard.js';
 import { HealthView } from './healthview.js';
 import { ClusterHistory } from './history.js';
@@ -25,15 +25,17 @@ import { ZoneTable } from './zones.js';
 
 /** Shows the outcome of an action below the cluster picture. */
 export function reportAction(text, kind = '') {
-  byId('cluster-feedback').textContent = nodeText(text);
+  byId('cluster-feedback').textContent = dated(nodeText(text));
   byId('cluster-feedback').className = `feedback ${kind}`;
 }
 
 async function handOver(id) {
   if (!(await guard.confirm(byId('cluster'), `${shortName(id)} will become the leader. The writes of all clients will pause briefly.`))) return;
   reportAction(`Transferring leadership to ${shortName(id)}. No write is lost; new writes pause briefly.`);
-  const { ok, json, problem } = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
-  reportAction(ok ? `${shortName(json.to)} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
+  const response = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
+  const { ok, json } = response;
+  if (ok) reportAction(`${shortName(json.to)} became the leader. Writes waited ${Math.round(json.paused_ms)} ms.`);
+  else reportAction(failureText(response, 'The top of the page says which node leads.'), 'bad');
 }
 
 export const picture = new ClusterPicture(byId('cluster'), byId('journey-text'), handOver);

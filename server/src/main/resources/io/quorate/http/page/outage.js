@@ -25,9 +25,15 @@ export function electionShortfall(status, verb) {
   return `An election needs ${needed} of ${counted(voters, 'node')}, ${why}. ${counted(reachable, 'node is', 'nodes are')} connected${empty}. ${remedy}.`;
 }
 
+/** How many followers of this leader can acknowledge a write. */
+export function connectedFollowers({ followers = [] }) {
+  return followers.filter(follower => !follower.learner && follower.state !== 'probing').length;
+}
+
 /** Why a leader cannot confirm writes with the default quorum; empty if it can. */
-export function writeShortfall({ write_quorum: w, followers = [] }, verb) {
-  const connected = followers.filter(follower => !follower.learner && follower.state !== 'probing').length;
+export function writeShortfall(status, verb) {
+  const w = status.write_quorum;
+  const connected = connectedFollowers(status);
   if (connected >= w) return '';
   return `A write needs ${counted(w, 'follower')}, and ${counted(connected, 'is', 'are')} connected. ${bringBack(w - connected, verb)}.`;
 }

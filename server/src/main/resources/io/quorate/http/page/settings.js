@@ -6,6 +6,7 @@ import { counted, element, inMs, setText } from './dom.js';
 import { nodeText, sentence } from './format.js';
 import { guard, injectsDelay } from './guard.js';
 import { shortName } from './names.js';
+import { connectedFollowers } from './outage.js';
 
 /** The steps of the delay sliders, in milliseconds. */
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
@@ -40,12 +41,14 @@ function slider(label, max, changed, format, name = label) {
   };
 }
 
-function quorumEffect(w, followers) {
-  if (w === 'auto') return 'Writes that name no w will wait for a majority of the nodes.';
-  const risk = w === 0 ? ' A failover can lose such writes.'
-    : w === followers ? ' One failed follower will stop them.'
-      : w < Math.floor(followers / 2) ? ' The cluster may then tolerate fewer failed nodes.' : '';
-  return `Writes that name no w will wait for ${w} of ${counted(followers, 'follower')}.${risk}`;
+/** @param connected how many of the followers can acknowledge a write now */
+function quorumEffect(w, followers, connected) {
+  const needed = w === 'auto' ? Math.floor((followers + 1) / 2) : w;
+  const wait = `Writes that name no w will wait for ${w === 'auto' ? 'a majority of the nodes' : `${w} of ${counted(followers, 'follower')}`}.`;
+  if (needed > connected) return `This stops writes now: ${counted(connected, 'follower is', 'followers are')} connected. ${wait}`;
+  if (needed === 0) return `${wait} A failover can lose such writes.`;
+  if (needed === connected) return `${wait} One ${connected < followers ? 'more ' : ''}failed follower will stop them.`;
+  return needed < Math.floor(followers / 2) ? `${wait} The cluster may then tolerate fewer failed nodes.` : wait;
 }
 
 function delayEffect(settings, config) {
@@ -61,7 +64,7 @@ function delayEffect(settings, config) {
 /** One line, because the server's explanation of an outage would push the controls that end it off the screen. */
 function describeFailure({ status, json, problem }) {
   if (status > 0 && status < 500) return sentence(`not changed: ${nodeText(problem)}`);
-  if (json == null || json.code === 'change_unconfirmed' || json.code === 'outcome_unknown') return 'The change was not confirmed.';
+  if (json == null || json.code === 'change_unconfirmed' || json.code === 'outcome_unknown') return 'The outcome is unknown: the change was not confirmed.';
   return 'Not changed: no leader is serving.';
 }
 
@@ -100,6 +103,7 @@ export class Settings {
     this.config = config;
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
+    this.connected = connectedFollowers(status);
     this.isAutomatic = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
@@ -147,7 +151,7 @@ export class Settings {
     } else if (this.config) {
       const settings = (this.proposed = settingsFor(this.config));
       this.proposedRow = row;
-      const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max)) : delayEffect(settings, this.config);
+      const effect = 'write_quorum' in settings ? quorumEffect(settings.write_quorum, Number(this.quorum.input.max), this.connected) : delayEffect(settings, this.config);
       if (await guard.confirm(row, effect)) this.change(() => settings);
       if (this.proposed === settings) this.proposed = null;
       if (!this.changing) this.showValues();

@@ -72,7 +72,7 @@
 /** @typedef {{from_ms: number, to_ms: number}} Interval */
 /** @typedef {'leader' | 'stalled' | 'follower' | 'candidate' | 'leaderless' | 'paused' | 'removed'} Role */
 /** @typedef {Interval & {role: Role, epoch: number, estimated: boolean}} RoleSpan */
-/** @typedef {Interval & {ongoing: boolean, estimated: boolean}} Outage */
+/** @typedef {Interval & {ongoing: boolean, estimated: boolean, isCutShort?: boolean}} Outage The page sets isCutShort if no node remembers the end. */
 /** @typedef {{time_ms: number, count: number, leader: string, estimated: boolean, mean_us?: number, p99_us?: number}} WriteSecond */
 /** @typedef {GatheredNode & {started_ms?: number, roles?: RoleSpan[]}} TimelineNode */
 
@@ -149,7 +149,9 @@
  * @property {boolean} restricted
  * @property {string | null} [lease]
  * @property {number} [expires_in_ms]
+ * @property {string} [revision]
  * @property {number} [attached_keys]
+ * @property {string[]} [attached]
  * @property {{client: Client | null, renewed_ms_ago: number, held_ms: number, held_at_least: boolean} | null} holder
  * @property {boolean} [new_leader]
  * @property {number} waiting

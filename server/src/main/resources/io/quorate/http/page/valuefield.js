@@ -2,11 +2,9 @@
 
 import { element, inBytes, setText } from './dom.js';
 import { printable } from './format.js';
-import { editableOf, fromBase64, indentJson, jsonProblem } from './values.js';
+import { areSameBytes, bytesOf, editableOf, fromBase64, indentJson, jsonProblem, toBase64, toText } from './values.js';
 
 /** @import { Entry } from './types.js' */
-
-/** @typedef {{text: string, isBase64: boolean}} Editable */
 
 export class ValueField {
   #text = element('textarea', {
@@ -21,7 +19,7 @@ export class ValueField {
 
   #encoding = element(
     'select',
-    { 'aria-label': 'Encoding of the value', onchange: () => this.#describe() },
+    { 'aria-label': 'Encoding of the value', onchange: () => this.#convert() },
     element('option', {}, 'Text'),
     element('option', {}, 'Base64'),
   );
@@ -29,8 +27,8 @@ export class ValueField {
   #indent = element('button', { type: 'button', onclick: () => this.#indentJson() }, 'Indent JSON');
   #facts = element('span', { id: 'value-facts' });
 
-  /** The stored value, as far as the page knows it. */
-  #saved = { text: '', isBase64: false };
+  /** @type {Uint8Array} The stored value, as far as the page knows it. */
+  #saved = new Uint8Array();
 
   element = element(
     'div',
@@ -52,9 +50,15 @@ export class ValueField {
     return !this.holds(this.#saved);
   }
 
-  /** @param {Editable} value the same text in another encoding is another value */
-  holds({ text, isBase64 }) {
-    return this.#text.value === text && (text === '' || this.#isBase64 === isBase64);
+  /** @param {Uint8Array} value */
+  holds(value) {
+    const { bytes } = this.content();
+    return bytes !== null && areSameBytes(bytes, value);
+  }
+
+  /** @param {Uint8Array} value */
+  isSaved(value) {
+    return areSameBytes(this.#saved, value);
   }
 
   get #isBase64() {
@@ -64,7 +68,7 @@ export class ValueField {
   /** @param {Entry | null} entry the stored value; null if there is none */
   load(entry) {
     this.propose(entry);
-    this.markSaved(this.content());
+    this.markSaved(entry ? bytesOf(entry) : new Uint8Array());
   }
 
   /** @param {Entry | null} entry a value to show without storing it */
@@ -82,10 +86,25 @@ export class ValueField {
     return { text, isBase64, bytes: isBase64 ? fromBase64(text) : new TextEncoder().encode(text) };
   }
 
-  /** @param {Editable} written the user may have typed more since */
-  markSaved({ text, isBase64 }) {
-    this.#saved = { text, isBase64 };
+  /** @param {Uint8Array} stored the user may have typed more since */
+  markSaved(stored) {
+    this.#saved = stored;
     this.#describe();
+  }
+
+  /** Shows the same bytes in the chosen encoding. What is not Base64 was meant as text, and stays as it is. */
+  #convert() {
+    const { value } = this.#text;
+    const bytes = this.#isBase64 ? new TextEncoder().encode(value) : fromBase64(value);
+    const convert = this.#isBase64 ? toBase64 : toText;
+    const converted = bytes ? convert(bytes) : value;
+    if (converted === null) {
+      this.#encoding.value = 'Base64';
+      this.#describe('These bytes cannot be edited as text. To enter a text, clear the field first');
+    } else {
+      this.#text.value = converted;
+      this.#describe();
+    }
   }
 
   #indentJson() {
@@ -93,7 +112,7 @@ export class ValueField {
     this.#describe();
   }
 
-  #describe() {
+  #describe(refusal = '') {
     const { text, isBase64, bytes } = this.content();
     const problem = isBase64 ? null : jsonProblem(text);
     const facts = [bytes ? inBytes(bytes.length) : 'not Base64'];
@@ -103,8 +122,8 @@ export class ValueField {
     if (this.isEdited) {
       facts.push('not written yet');
     }
-    setText(this.#facts, facts.join(' · '));
-    this.#facts.className = problem || !bytes ? 'bad' : 'quiet';
+    setText(this.#facts, refusal || facts.join(' · '));
+    this.#facts.className = refusal || problem || !bytes ? 'bad' : 'quiet';
     this.#indent.hidden = problem !== '';
   }
 }

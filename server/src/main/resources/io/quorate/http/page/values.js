@@ -5,6 +5,8 @@
 /** A text area would change carriage returns, and hide the other control characters. */
 const UNEDITABLE = /(?![\t\n])\p{Control}/u;
 
+const BASE64 = /^[A-Za-z\d+/]*={0,2}$/;
+
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
 const INDENT = '  ';
 const EXCERPT_LENGTH = 160;
@@ -20,11 +22,38 @@ export function revisionOf({ epoch, version }) {
  * @returns {Uint8Array<ArrayBuffer> | null} null if the text is not Base64
  */
 export function fromBase64(text) {
+  // By itself, atob also takes ordinary words, because it skips spaces and needs no padding.
+  const letters = text.trim().replaceAll('\n', '');
+  if (letters.length % 4 !== 0 || !BASE64.test(letters)) {
+    return null;
+  }
+  return Uint8Array.from(atob(letters), character => character.charCodeAt(0));
+}
+
+/** @param {Uint8Array} bytes */
+export function toBase64(bytes) {
+  return btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''));
+}
+
+/**
+ * @param {Uint8Array} bytes
+ * @returns {string | null} null unless the bytes are UTF-8 that a text area leaves unchanged
+ */
+export function toText(bytes) {
   try {
-    return Uint8Array.from(atob(text), character => character.charCodeAt(0));
+    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+    return UNEDITABLE.test(text) ? null : text;
   } catch {
     return null;
   }
+}
+
+/**
+ * @param {Uint8Array} one
+ * @param {Uint8Array} other
+ */
+export function areSameBytes(one, other) {
+  return one.length === other.length && one.every((byte, index) => byte === other[index]);
 }
 
 /**
@@ -44,7 +73,7 @@ export function editableOf(entry) {
   if (base64 === undefined && !UNEDITABLE.test(value)) {
     return { text: value, isBase64: false };
   }
-  return { text: btoa(Array.from(bytesOf(entry), byte => String.fromCharCode(byte)).join('')), isBase64: true };
+  return { text: toBase64(bytesOf(entry)), isBase64: true };
 }
 
 /**

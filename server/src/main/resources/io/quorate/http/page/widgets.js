@@ -1,7 +1,7 @@
 // Small parts that several views share.
 
 import { element, shape } from './dom.js';
-import { printable } from './format.js';
+import { keyText } from './format.js';
 import { shortName } from './names.js';
 import { keysAddress } from './views.js';
 
@@ -70,12 +70,12 @@ export function tile(label, figure, detail = '') {
  */
 export function keyLink(key, id = key) {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
-  return element('a', { href: keysAddress(folder, key), 'data-id': id }, printable(key));
+  return element('a', { href: keysAddress(folder, key), 'data-id': id }, keyText(key));
 }
 
 /** @param {string} prefix */
 export function folderLink(prefix) {
-  return element('a', { href: keysAddress(prefix), 'data-id': `folder ${prefix}` }, printable(prefix) || 'all keys');
+  return element('a', { href: keysAddress(prefix), 'data-id': `folder ${prefix}` }, keyText(prefix) || 'all keys');
 }
 
 /**
