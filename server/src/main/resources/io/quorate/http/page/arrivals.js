@@ -1,8 +1,6 @@
-// How many writes reached the followers out of order at each write quorum, since the page was opened or
-// the delays changed.
+// How many writes reached the followers out of order at each write quorum, since the page was opened.
 
 import { counted, element } from './dom.js';
-import { clockTime } from './format.js';
 
 const COUNTS = ['received', 'out_of_order', 'skipped'];
 /** Sorts after every quorum. */
@@ -16,14 +14,9 @@ export class ArrivalsTable {
     this.sampled = new Set();
   }
 
-  clear() {
-    this.byQuorum.clear();
-    this.sinceMs = Date.now();
-  }
-
   show({ status, config, arrivals, writes }) {
     const conditions = JSON.stringify([config.min_delay_ms, config.max_delay_ms, config.followers]);
-    if (conditions !== this.conditions) this.clear();
+    if (conditions !== this.conditions) this.byQuorum.clear();
     this.conditions = conditions;
     writes.forEach(write => this.sampled.add(write.w));
     if (!arrivals?.followers.length) return;
@@ -54,6 +47,6 @@ export class ArrivalsTable {
       row('td', [w === MIXED ? 'mixed' : `${w}`, count(received), `${count(late)} (${Math.round((100 * late) / received)} %)`, count(skipped)]));
     this.container.replaceChildren(
       element('p', {}, `If the last arrival won, followers would now disagree with the leader on ${counted(keys, 'key')}.`),
-      rows.length ? element('table', {}, element('caption', {}, `The writes of all clients since ${clockTime(this.sinceMs)}`), row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
+      rows.length ? element('table', {}, element('caption', {}, 'The writes of all clients, while this page has shown these delays'), row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
   }
 }
