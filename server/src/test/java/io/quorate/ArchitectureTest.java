@@ -95,6 +95,7 @@ final class ArchitectureTest {
           "io.quorate.core.write",
           "io.quorate.core.quorum",
           "io.quorate.core.replicate",
+          "io.quorate.core.health",
           "io.quorate.core.kv",
           "io.quorate.core.response",
           "io.quorate.core.view",

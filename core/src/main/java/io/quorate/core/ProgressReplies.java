@@ -2,9 +2,9 @@ package io.quorate.core;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Responder;
-import io.quorate.core.state.DiskMonitor;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.ArrayDeque;

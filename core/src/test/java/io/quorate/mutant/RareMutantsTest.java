@@ -331,9 +331,9 @@ final class RareMutantsTest {
           Mutant.of(
               "a lease starts at the response, not at the request",
               "slow-heartbeat-response.txt",
-              "Replicator.java",
-              "follower.heartbeatSentNanos + follower.requestedReadLeaseNanos",
-              "follower.lastContactNanos + follower.requestedReadLeaseNanos"),
+              "FollowerHeartbeats.java",
+              "sentNanos + requestedReadLeaseNanos",
+              "lastContactNanos + requestedReadLeaseNanos"),
           Mutant.of(
               "a lease has no margin for clock drift",
               "state.ReadLeasePromiseTest#followerDoesNotVoteBeforeItsReadLeaseExpires",
@@ -470,13 +470,13 @@ final class RareMutantsTest {
               "overload: a follower that is late is lost",
               "queue.OverloadTest#writeWaitsForALateFollowerIfItsTimeoutAllows",
               "LagDetector.java",
-              "&& follower.meter.sinceProgressNanos() > limitNanos",
+              "&& follower.meter().sinceProgressNanos() > limitNanos",
               ""),
           Mutant.of(
               "overload: a request that keeps failing is progress",
               "queue.OverloadTest#arrivingRequestIsProgressUnlessTheLinkKeepsFailing",
               "Replicator.java",
-              "follower.meter.onLinkFailed();",
+              "follower.health.meter().onLinkFailed();",
               ""),
           Mutant.of(
               "overload: smaller quorums get no share",
@@ -547,8 +547,8 @@ final class RareMutantsTest {
           Mutant.of(
               "a leader ignores the speed of its followers' disks",
               "all-disks-are-slow.txt",
-              "Replicator.java",
-              "follower.diskSpeed = reply.machine().diskSpeed();",
+              "FollowerHealth.java",
+              "diskSpeed = machine.diskSpeed();",
               ""),
           Mutant.of(
               "an idle slow disk is not probed",
@@ -658,7 +658,7 @@ final class RareMutantsTest {
               "allLagged = allLag"),
           Mutant.of(
               "a saturated disk counts as slow",
-              "state.DiskMonitorTest#saturatedDiskDoesNotStaySlow",
+              "health.DiskMonitorTest#saturatedDiskDoesNotStaySlow",
               "DiskMonitor.java",
               "currentWaitNanos - explainedNanos",
               "currentWaitNanos"),

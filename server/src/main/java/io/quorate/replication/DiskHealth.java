@@ -1,6 +1,6 @@
 package io.quorate.replication;
 
-import io.quorate.core.state.DiskMonitor;
+import io.quorate.core.health.DiskMonitor;
 import io.quorate.replication.api.HealthProblem;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Plural;
 import io.quorate.core.election.Election;
-import io.quorate.core.role.HandoverReason;
+import io.quorate.core.health.HandoverReason;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.Tally;
 import io.quorate.events.Detail;

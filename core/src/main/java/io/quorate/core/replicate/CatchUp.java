@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.health.LagDetector;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.Backlog;
@@ -77,11 +78,11 @@ final class CatchUp {
     if (!handover) {
       sendDependent(follower);
     }
-    if (follower.lagging) {
-      lag.update(follower);
+    if (follower.health.isLagging()) {
+      lag.update(follower.health, follower);
     }
     long behind = backlog.last() + 1 - follower.next;
-    if (behind == 0 && follower.snapshot == null && !follower.lagging) {
+    if (behind == 0 && follower.snapshot == null && !follower.health.isLagging()) {
       follower.state = FollowerState.STREAMING;
     } else if (behind >= limits.windowVersions()) {
       follower.state = FollowerState.CATCHING_UP;
@@ -125,8 +126,8 @@ final class CatchUp {
 
   /** Resets the follower's link, which drops everything in flight, including a heartbeat. */
   void openSession(FollowerProgress follower) {
-    follower.heartbeatInFlight = false;
-    follower.heartbeatNumber = numbers.next();
+    follower.heartbeats.inFlight = false;
+    follower.heartbeats.number = numbers.next();
     follower.session++;
     follower.dependent.clear();
     outbox.openSession(follower.index, follower.session);
@@ -226,7 +227,7 @@ final class CatchUp {
     long end = Math.min(last, backlog.last());
     long start = Math.max(first, acknowledged.through() + 1);
     if (start <= end) {
-      follower.meter.onWritesAcknowledged(bytesBetween(start - 1, end));
+      follower.health.meter().onWritesAcknowledged(bytesBetween(start - 1, end));
     }
     for (long version = start; version <= end; version++) {
       if (acknowledged.add(version)) {
@@ -256,7 +257,7 @@ final class CatchUp {
     long before = follower.acknowledged.through();
     long sent = Math.min(version, follower.next - 1);
     if (sent > before && follower.state != FollowerState.PROBING && follower.snapshot == null) {
-      follower.meter.onWritesAcknowledged(bytesBetween(before, sent));
+      follower.health.meter().onWritesAcknowledged(bytesBetween(before, sent));
     }
     acknowledgeThrough(follower, version);
   }
@@ -270,7 +271,7 @@ final class CatchUp {
     if (version <= before || version > backlog.last()) {
       return;
     }
-    follower.meter.onWritesAcknowledged(0); // the follower may have had them before
+    follower.health.meter().onWritesAcknowledged(0); // the follower may have had them before
     follower.acknowledged.addThrough(version);
     follower.next = Math.max(follower.next, follower.acknowledged.through() + 1);
     writes.acknowledgeBetween(follower.index, before, version);

@@ -27,7 +27,7 @@ final class DiskLatency {
   private long nanos;
 
   void tick(FollowerProgress follower, Backlog backlog, long nowNanos) {
-    if (follower.diskSpeed == DiskSpeed.NORMAL) {
+    if (follower.health.diskSpeed() == DiskSpeed.NORMAL) {
       version = NO_VERSION;
       nanos = 0;
       return;

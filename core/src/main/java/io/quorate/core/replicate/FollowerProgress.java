@@ -9,12 +9,12 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.health.FollowerHealth;
+import io.quorate.core.health.LagDetector;
 import io.quorate.core.kv.Reads;
-import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.ReadLease;
 import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.Regression;
@@ -23,8 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The leader's replication state for one follower. */
-public final class FollowerProgress {
+/**
+ * The leader's replication state for one follower: its process, and what that has stored. {@link
+ * FollowerHeartbeats} and {@link FollowerHealth} have the rest of what the leader knows about it.
+ */
+public final class FollowerProgress implements LagDetector.Position {
 
   /**
    * How many of the follower's earlier processes are remembered, so that their replies are ignored.
@@ -36,6 +39,8 @@ public final class FollowerProgress {
 
   final int index;
   final String name;
+  final FollowerHeartbeats heartbeats;
+  final FollowerHealth health = new FollowerHealth();
 
   /**
    * Whether the follower is an incoming voter. Only voters' acknowledgements and read leases count.
@@ -56,36 +61,11 @@ public final class FollowerProgress {
    */
   QuorumPolicy storedPolicy = QuorumPolicy.NONE;
 
-  /** Whether the follower's latest reply to a heartbeat reported a full disk. */
-  boolean diskFull;
-
-  /** As in the follower's latest reply to a heartbeat. */
-  DiskSpeed diskSpeed = DiskSpeed.NORMAL;
-
-  /** As in the follower's latest reply to a heartbeat. An earlier leader may have found that. */
-  boolean reportsDiverged;
-
-  /** Whether this leader has found that the follower differs from a majority. */
-  boolean foundDiverged;
-
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;
 
+  /** Invariant: a follower that lags is not streaming. */
   FollowerState state = FollowerState.PROBING;
-
-  /** The verdict of the {@link LagDetector}. Invariant: a follower that lags is not streaming. */
-  boolean lagging;
-
-  /**
-   * Whether the follower lacks an old write and makes no progress, by the {@link LagDetector}.
-   * Invariant: implies {@link #lagging}.
-   */
-  boolean stalled;
-
-  /** How long a follower that lags needs for the writes that it lacks; 0 if that is not known. */
-  long catchUpNanos;
-
-  final ProgressMeter meter = new ProgressMeter();
 
   /** The follower's process; null before its first reply to this leadership. */
   @Nullable ProcessIdentity process;
@@ -125,48 +105,14 @@ public final class FollowerProgress {
   /** Increases with each link reset. Sessions below 2 belong to the election. */
   long session = 1;
 
-  /** Number of the latest heartbeat. Replies to earlier ones are ignored. */
-  long heartbeatNumber;
-
-  boolean heartbeatInFlight;
-  long heartbeatSentNanos;
-
   /** The acknowledged prefix when the latest heartbeat was sent. Its reply must cover that. */
   long acknowledgedAtHeartbeat;
 
   /** The latest finding that the follower has lost acknowledged writes; null if there is none. */
   @Nullable Regression regression;
 
-  /**
-   * The send time of the latest heartbeat to which the follower replied with its data intact. Null
-   * before the first.
-   */
-  @Nullable Long readLeaseFromNanos;
-
   /** When the follower acknowledged the end of a snapshot; {@link Long#MIN_VALUE} if never. */
   long snapshotEndNanos = Long.MIN_VALUE;
-
-  /** The read lease that the latest heartbeat requested. */
-  long requestedReadLeaseNanos;
-
-  /** The wall clock's offset before the latest heartbeat was sent, see {@link ReadLease}. */
-  long heartbeatOffsetMillis;
-
-  ReadLease readLease = ReadLease.NONE;
-
-  /** The longest recent round trip of a heartbeat. Decays with each reply. */
-  long roundTripNanos;
-
-  long nextHeartbeatNanos;
-
-  /** The backoff after the next failure. */
-  long retryNanos;
-
-  boolean contacted;
-  long lastContactNanos;
-
-  /** How long the leader itself has been paused since the last contact. */
-  long pausedNanos;
 
   /** The latest reply while this leader is still claiming its epoch; else null. */
   @Nullable Reply lastReply;
@@ -181,7 +127,7 @@ public final class FollowerProgress {
   public FollowerProgress(int index, String name, long retryNanos) {
     this.index = index;
     this.name = name;
-    this.retryNanos = retryNanos;
+    this.heartbeats = new FollowerHeartbeats(retryNanos);
   }
 
   /** The followers with these names, all of them voters. */
@@ -213,26 +159,6 @@ public final class FollowerProgress {
         || (lastReply != null && other.sharesDataWith(lastReply.process()));
   }
 
-  /**
-   * When the follower's read lease expires; {@link Long#MIN_VALUE} if it has given none. Not before
-   * the read lease began, so that reads wait for its renewal however far the wall clock was set.
-   */
-  long readLeaseUntilNanos(long wallOffsetMillis) {
-    return readLeaseFromNanos == null
-        ? Long.MIN_VALUE
-        : Math.max(readLeaseFromNanos, readLease.endNanos(wallOffsetMillis));
-  }
-
-  void recordContact(long nowNanos) {
-    contacted = true;
-    lastContactNanos = nowNanos;
-    pausedNanos = 0;
-  }
-
-  boolean isSilent(long nowNanos, long timeoutNanos) {
-    return nowNanos - lastContactNanos > timeoutNanos;
-  }
-
   boolean isRetired(ProcessIdentity other) {
     return retiredProcesses.contains(other);
   }
@@ -247,8 +173,7 @@ public final class FollowerProgress {
     }
     if (process == null || process.incarnation() != newProcess.incarnation()) {
       interrupted = null;
-      readLeaseFromNanos = null;
-      readLease = ReadLease.NONE;
+      heartbeats.forgetReadLease();
       storedPolicy = QuorumPolicy.NONE;
       storedMembership = false;
     }
@@ -305,31 +230,23 @@ public final class FollowerProgress {
     }
   }
 
-  /**
-   * Nothing through this version is in flight: the follower has acknowledged it, or gets it in the
-   * current snapshot.
-   */
-  long base() {
+  @Override
+  public long base() {
     return acknowledged.endOfRun(snapshot == null ? 0 : snapshot.head().version());
   }
 
   /**
-   * No version through this one keeps a new write from reaching the follower. Writes pass a
-   * snapshot in progress, but on a narrow link they queue behind its chunks. So the snapshot's
-   * versions count only once a later one is acknowledged.
+   * Writes pass a snapshot in progress, but on a narrow link they queue behind its chunks. So the
+   * snapshot's versions count only once a later one is acknowledged.
    */
-  long reached() {
+  @Override
+  public long reached() {
     long base = base();
     return snapshot == null || base > snapshot.head().version() ? base : acknowledged.through();
   }
 
-  FollowerHealth health() {
-    return FollowerHealth.of(this);
-  }
-
-  /** Whether the follower has reported that its disk is full or stalls. */
-  boolean hasFailingDisk() {
-    return diskFull || diskSpeed == DiskSpeed.STALLING;
+  FollowerHealth.Verdict verdict() {
+    return health.verdict(state == FollowerState.PROBING, entered);
   }
 
   /** See {@link Followers#isNeededBySnapshot}. */
@@ -340,11 +257,12 @@ public final class FollowerProgress {
   }
 
   void checkInvariants(long lastVersion) {
-    Invariants.check(lagging || !stalled, "a follower that has stalled lags");
+    health.checkInvariants();
     Invariants.check(acknowledged.through() < next, "the next version is not acknowledged");
     Invariants.check(next <= lastVersion + 1, "only assigned versions are queued");
     Invariants.check(
-        !lagging || state != FollowerState.STREAMING, "a lagging follower is not streaming");
+        !health.isLagging() || state != FollowerState.STREAMING,
+        "a lagging follower is not streaming");
   }
 
   /** How many mutations are queued or sent, and not acknowledged. */

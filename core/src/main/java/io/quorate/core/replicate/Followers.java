@@ -4,6 +4,8 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
+import io.quorate.core.health.FollowerHealth.Verdict;
+import io.quorate.core.health.LagDetector;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
@@ -41,9 +43,6 @@ public final class Followers {
 
   /** For {@link #worthWaitingForMask}, to get all followers that make progress. */
   public static final long NO_TIMEOUT = Long.MAX_VALUE;
-
-  /** A rate can change, so a follower is too late only if it needs this many times the timeout. */
-  private static final int CATCH_UP_MARGIN = 2;
 
   /**
    * How far a voter that has entered the epoch has come.
@@ -195,7 +194,7 @@ public final class Followers {
    * fewer have given one, and {@link Long#MAX_VALUE} if the count is 0.
    */
   public long readLeaseUntilNanos(int count) {
-    return reachedByVoters(count, voter -> voter.readLeaseUntilNanos(wallOffsetMillis));
+    return reachedByVoters(count, voter -> voter.heartbeats.readLeaseUntilNanos(wallOffsetMillis));
   }
 
   /**
@@ -206,7 +205,9 @@ public final class Followers {
   public long readLeaseDueNanos(int count) {
     return reachedByVoters(
         count,
-        voter -> Math.max(voter.readLeaseUntilNanos(wallOffsetMillis), voter.snapshotEndNanos));
+        voter ->
+            Math.max(
+                voter.heartbeats.readLeaseUntilNanos(wallOffsetMillis), voter.snapshotEndNanos));
   }
 
   /** The latest time that {@code count} voters reach. */
@@ -244,16 +245,18 @@ public final class Followers {
 
   /** How many voters have sent any reply within this time. */
   public int responding(long nowNanos, long withinNanos) {
-    return count(follower -> follower.contacted && !follower.isSilent(nowNanos, withinNanos));
+    return count(
+        follower ->
+            follower.heartbeats.contacted && !follower.heartbeats.isSilent(nowNanos, withinNanos));
   }
 
   /** How many of the {@link #responding} voters are lost because of their own disks. */
   public int respondingWithFailedDisk(long nowNanos, long withinNanos) {
     return count(
         follower ->
-            follower.hasFailingDisk()
-                && follower.health() == FollowerHealth.LOST
-                && !follower.isSilent(nowNanos, withinNanos));
+            follower.health.hasFailingDisk()
+                && follower.verdict() == Verdict.LOST
+                && !follower.heartbeats.isSilent(nowNanos, withinNanos));
   }
 
   private int count(Predicate<FollowerProgress> condition) {
@@ -266,14 +269,14 @@ public final class Followers {
 
   /** Sets the round trip of each follower, by index, from which its first read lease is derived. */
   public void assumeRoundTrips(IntToLongFunction nanos) {
-    all.forEach(follower -> follower.roundTripNanos = nanos.applyAsLong(follower.index));
+    all.forEach(follower -> follower.heartbeats.roundTripNanos = nanos.applyAsLong(follower.index));
   }
 
   /** Makes the next heartbeat to each connected follower due at once. */
   public void requestHeartbeats(long nowNanos) {
     for (FollowerProgress follower : all) {
       if (follower.state != FollowerState.PROBING) {
-        follower.nextHeartbeatNanos = nowNanos;
+        follower.heartbeats.nextNanos = nowNanos;
       }
     }
   }
@@ -283,8 +286,7 @@ public final class Followers {
    * later.
    */
   public boolean hasRespondedSince(int follower, long sinceNanos) {
-    Long sentNanos = get(follower).readLeaseFromNanos;
-    return sentNanos != null && sentNanos >= sinceNanos;
+    return get(follower).heartbeats.hasRespondedSince(sinceNanos);
   }
 
   /** Whether a connected follower has this process's data directory. */
@@ -318,27 +320,26 @@ public final class Followers {
   }
 
   /**
-   * The voters that are not {@linkplain FollowerHealth#LOST lost}, and not known to be too far
-   * behind for a new write with this timeout.
+   * The voters that are not {@linkplain Verdict#LOST lost}, and not known to be too far behind for
+   * a new write with this timeout.
    */
   public long worthWaitingForMask(long timeoutNanos, long nowNanos) {
     long mask = 0;
     for (int i = 0; i < voters.size(); i++) {
       FollowerProgress voter = voters.get(i);
-      if (voter.health() != FollowerHealth.LOST
+      if (voter.verdict() != Verdict.LOST
           && isConnected(voter, nowNanos)
-          && (!voter.lagging || voter.catchUpNanos / CATCH_UP_MARGIN <= timeoutNanos)) {
+          && voter.health.mayCatchUpWithin(timeoutNanos)) {
         mask |= 1L << voter.index;
       }
     }
     return mask;
   }
 
-  /** The voters that {@linkplain FollowerHealth#KEEPS_UP keep up}, and have not fallen silent. */
+  /** The voters that {@linkplain Verdict#KEEPS_UP keep up}, and have not fallen silent. */
   public long keepingUpMask(long nowNanos) {
     return mask(
-        follower ->
-            follower.health() == FollowerHealth.KEEPS_UP && isConnected(follower, nowNanos));
+        follower -> follower.verdict() == Verdict.KEEPS_UP && isConnected(follower, nowNanos));
   }
 
   /**
@@ -392,19 +393,19 @@ public final class Followers {
 
   /** The leader has not run for this long, which is no reason to disconnect a follower. */
   public void onPaused(long pausedNanos) {
-    all.forEach(follower -> follower.pausedNanos += pausedNanos);
+    all.forEach(follower -> follower.heartbeats.pausedNanos += pausedNanos);
     lag.onPaused(pausedNanos);
   }
 
   /** The follower reports that it is receiving a large request. */
   public void onTransferProgress(int follower, long nowNanos) {
-    get(follower).recordContact(nowNanos);
-    get(follower).meter.onTransferProgress();
+    get(follower).heartbeats.recordContact(nowNanos);
+    get(follower).health.meter().onTransferProgress();
   }
 
   boolean isConnected(FollowerProgress follower, long nowNanos) {
     return follower.state != FollowerState.PROBING
-        && !follower.isSilent(nowNanos, linkTimeoutNanos);
+        && !follower.heartbeats.isSilent(nowNanos, linkTimeoutNanos);
   }
 
   public ServingState awaitingMembership() {
@@ -426,9 +427,9 @@ public final class Followers {
               through,
               lastVersion() - through,
               follower.state == FollowerState.PROBING ? 0 : follower.inFlight(),
-              follower.contacted ? follower.lastContactNanos : null,
+              follower.heartbeats.contacted ? follower.heartbeats.lastContactNanos : null,
               follower.problem,
-              follower.health() != FollowerHealth.LOST,
+              follower.verdict() != Verdict.LOST,
               !follower.voter));
     }
     return views;
@@ -450,7 +451,7 @@ public final class Followers {
 
   /** Whether the follower has reported a full disk, though it may still be streaming. */
   public boolean isDiskFull(int follower) {
-    return get(follower).diskFull;
+    return get(follower).health.isDiskFull();
   }
 
   /** Whether the follower is connected and has acknowledged every write. */
@@ -513,7 +514,7 @@ public final class Followers {
   private boolean canVote(FollowerProgress follower, long nowNanos) {
     return follower.entered
         && isConnected(follower, nowNanos)
-        && follower.diskSpeed != DiskSpeed.STALLING;
+        && follower.health.diskSpeed() != DiskSpeed.STALLING;
   }
 
   /**
@@ -522,10 +523,10 @@ public final class Followers {
   public long nanosUntilHeartbeat(long nowNanos) {
     long nanos = Long.MAX_VALUE;
     for (FollowerProgress follower : all()) {
-      if (follower.state != FollowerState.STREAMING || follower.heartbeatInFlight) {
+      if (follower.state != FollowerState.STREAMING || follower.heartbeats.inFlight) {
         return 0;
       }
-      nanos = Math.min(nanos, follower.nextHeartbeatNanos - nowNanos);
+      nanos = Math.min(nanos, follower.heartbeats.nextNanos - nowNanos);
     }
     return nanos;
   }

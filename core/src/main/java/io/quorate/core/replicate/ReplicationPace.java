@@ -1,5 +1,8 @@
 package io.quorate.core.replicate;
 
+import io.quorate.core.health.FollowerHealth.Verdict;
+import io.quorate.core.health.ProgressMeter;
+import io.quorate.core.health.VersionAges;
 import io.quorate.core.state.Backlog;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.view.FollowerState;
@@ -14,8 +17,7 @@ import java.util.List;
  * round trip. The measure is in bytes, because a client can queue minutes of traffic before the
  * first of its writes is late.
  *
- * <p>Each mask has only voters that are not {@linkplain FollowerHealth#LOST lost}: bit f is
- * follower f.
+ * <p>Each mask has only voters that are not {@linkplain Verdict#LOST lost}: bit f is follower f.
  */
 public final class ReplicationPace {
 
@@ -169,9 +171,9 @@ public final class ReplicationPace {
   }
 
   private void creditShares(Link link, FollowerProgress follower) {
-    long newBytes = follower.meter.deliveredBytes() - link.sharedThroughBytes;
+    long newBytes = follower.health.meter().deliveredBytes() - link.sharedThroughBytes;
     link.sharedThroughBytes += newBytes;
-    if (follower.health() == FollowerHealth.LOST || link.base >= backlog.last()) {
+    if (follower.verdict() == Verdict.LOST || link.base >= backlog.last()) {
       link.smallerQuorums.reset();
       link.largerQuorums.reset();
     } else if (newBytes > 0) {
@@ -228,7 +230,7 @@ public final class ReplicationPace {
 
   private boolean setsPace(int index) {
     FollowerProgress follower = followers.get(index);
-    return follower.voter && follower.health() != FollowerHealth.LOST;
+    return follower.voter && follower.verdict() != Verdict.LOST;
   }
 
   private boolean canTake(int index, Window window, long estimatedBytes, long bytes) {

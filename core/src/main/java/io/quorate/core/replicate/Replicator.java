@@ -7,6 +7,7 @@ import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.health.FollowerHealth;
 import io.quorate.core.kv.Reads;
 import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
@@ -21,7 +22,6 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.store.Entry;
@@ -46,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * A streaming follower returns to PROBING for the same reasons as one that is catching up.
  */
 public final class Replicator {
-  /** With each reply, a follower's longest recent round trip shrinks by one part in this many. */
-  private static final int ROUND_TRIP_DECAY = 4;
 
   private final LeadershipClaim claim;
   private final NodeState state;
@@ -154,35 +152,41 @@ public final class Replicator {
     pace.tick(nowNanos);
     for (FollowerProgress follower : followers.all()) {
       follower.checkInvariants(state.history().backlog().last());
-      followers.lag().measure(follower);
+      followers.lag().measure(follower.health, follower, follower.state == FollowerState.PROBING);
+      if (follower.health.isLagging() && follower.state == FollowerState.STREAMING) {
+        follower.state = FollowerState.CATCHING_UP;
+      }
+      FollowerHeartbeats heartbeats = follower.heartbeats;
       if (follower.state != FollowerState.PROBING
-          && follower.isSilent(nowNanos - follower.pausedNanos, limits.linkTimeoutNanos())) {
+          && heartbeats.isSilent(nowNanos - heartbeats.pausedNanos, limits.linkTimeoutNanos())) {
         backOff(follower, nowNanos);
       }
-      if (!follower.heartbeatInFlight && nowNanos >= follower.nextHeartbeatNanos) {
-        follower.heartbeatInFlight = true;
-        follower.heartbeatNumber = numbers.next();
-        follower.heartbeatSentNanos = nowNanos;
-        follower.acknowledgedAtHeartbeat = follower.acknowledged.through();
-        follower.heartbeatOffsetMillis = followers.wallOffsetMillis();
-        follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
-        if (claim.hasEpoch()) {
-          LeaderHeartbeat heartbeat = heartbeat(follower, nowNanos);
-          follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();
-          outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat);
-        } else {
-          outbox.heartbeat(follower.index, follower.heartbeatNumber, new Probe(settings.shared()));
-        }
+      if (heartbeats.isDue(nowNanos)) {
+        sendHeartbeat(follower, nowNanos);
       }
     }
   }
 
+  private void sendHeartbeat(FollowerProgress follower, long nowNanos) {
+    FollowerHeartbeats heartbeats = follower.heartbeats;
+    heartbeats.onSent(numbers.next(), followers.wallOffsetMillis(), limits, nowNanos);
+    follower.acknowledgedAtHeartbeat = follower.acknowledged.through();
+    if (claim.hasEpoch()) {
+      LeaderHeartbeat heartbeat = heartbeat(follower, nowNanos);
+      heartbeats.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();
+      outbox.heartbeat(follower.index, heartbeats.number, heartbeat);
+    } else {
+      outbox.heartbeat(follower.index, heartbeats.number, new Probe(settings.shared()));
+    }
+  }
+
   private LeaderHeartbeat heartbeat(FollowerProgress follower, long nowNanos) {
-    boolean couldLead = follower.health() == FollowerHealth.KEEPS_UP && !follower.diskFull;
+    boolean couldLead =
+        follower.verdict() == FollowerHealth.Verdict.KEEPS_UP && !follower.health.isDiskFull();
     LeaderHealth health =
         standing
-            .health(follower.roundTripNanos, couldLead, nowNanos)
-            .withReceiverLagging(follower.lagging);
+            .health(follower.heartbeats.roundTripNanos, couldLead, nowNanos)
+            .withReceiverLagging(follower.health.isLagging());
     return new LeaderHeartbeat(
         new LeaderHeartbeat.Mandate(claim.leadership(), settings.startVersion(), settings.origin()),
         addressee(follower),
@@ -218,7 +222,7 @@ public final class Replicator {
    */
   public void heartbeatAll(long nowNanos) {
     for (FollowerProgress follower : followers.all()) {
-      follower.nextHeartbeatNanos = nowNanos;
+      follower.heartbeats.nextNanos = nowNanos;
       resetLink(follower);
     }
   }
@@ -226,10 +230,10 @@ public final class Replicator {
   public void onHeartbeatReply(
       int index, long heartbeatNumber, HeartbeatReply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
-    if (!follower.heartbeatInFlight || follower.heartbeatNumber != heartbeatNumber) {
+    if (!follower.heartbeats.inFlight || follower.heartbeats.number != heartbeatNumber) {
       return;
     }
-    follower.heartbeatInFlight = false;
+    follower.heartbeats.inFlight = false;
     if (follower.isRetired(reply.process())) {
       backOff(follower, nowNanos);
       return;
@@ -241,16 +245,13 @@ public final class Replicator {
       return;
     }
     if (!reply.process().equals(follower.process)
-        || follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
-      follower.meter.onReturned();
+        || follower.heartbeats.isSilent(nowNanos, limits.linkTimeoutNanos())) {
+      follower.health.meter().onReturned();
     }
-    follower.recordContact(nowNanos);
+    follower.heartbeats.recordContact(nowNanos);
     follower.problem = null;
-    follower.roundTripNanos =
-        Math.max(
-            nowNanos - follower.heartbeatSentNanos,
-            follower.roundTripNanos - follower.roundTripNanos / ROUND_TRIP_DECAY);
-    pace.onHeartbeatReply(follower, nowNanos - follower.heartbeatSentNanos);
+    follower.heartbeats.recordRoundTrip(nowNanos);
+    pace.onHeartbeatReply(follower, nowNanos - follower.heartbeats.sentNanos);
     String mismatch = describeMismatch(reply.verdict());
     if (mismatch != null) {
       backOff(follower, nowNanos);
@@ -261,7 +262,7 @@ public final class Replicator {
     if (!claim.hasEpoch()) {
       follower.lastReply = reply;
       follower.problem = reply.isEmpty() ? null : new FollowerProblem.Other(reply.describeData());
-      follower.retryNanos = limits.heartbeatNanos();
+      follower.heartbeats.retryNanos = limits.heartbeatNanos();
       return;
     }
     if (follower.detectRegression(reply, claim.leadership())
@@ -274,12 +275,10 @@ public final class Replicator {
       }
       switchProcess(follower, reply.process(), nowNanos);
       // The next heartbeat names this process: only then can it know when it has caught up.
-      follower.nextHeartbeatNanos = nowNanos;
+      follower.heartbeats.nextNanos = nowNanos;
     }
     followers.zones().record(index, reply.machine().zone());
-    follower.diskFull = reply.machine().diskFull();
-    follower.diskSpeed = reply.machine().diskSpeed();
-    follower.reportsDiverged = reply.machine().diverged();
+    follower.health.onReported(reply.machine());
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {
@@ -347,7 +346,7 @@ public final class Replicator {
   }
 
   private void onAccepted(FollowerProgress follower, HeartbeatReply reply) {
-    follower.retryNanos = limits.heartbeatNanos();
+    follower.heartbeats.retryNanos = limits.heartbeatNanos();
     recordReadLease(follower, reply);
     recordPolicy(follower, reply);
     follower.storedMembership |=
@@ -387,17 +386,9 @@ public final class Replicator {
     }
   }
 
-  /**
-   * With its reply, the follower has promised not to vote for another node during the read lease.
-   */
   private static void recordReadLease(FollowerProgress follower, Reply reply) {
     if (reply.hasIntactData()) {
-      follower.readLeaseFromNanos = follower.heartbeatSentNanos;
-      follower.readLease =
-          follower.readLease.renewedBy(
-              new ReadLease(
-                  follower.heartbeatSentNanos + follower.requestedReadLeaseNanos,
-                  follower.heartbeatOffsetMillis));
+      follower.heartbeats.recordReadLease();
     }
   }
 
@@ -471,7 +462,7 @@ public final class Replicator {
     if (!validateReply(follower, reply, nowNanos)) {
       return;
     }
-    follower.recordContact(nowNanos);
+    follower.heartbeats.recordContact(nowNanos);
     if (reply instanceof Acknowledgement acknowledgement) {
       VersionRanges acknowledged = acknowledgement.versions();
       for (int range = 0; range < acknowledged.size(); range++) {
@@ -492,8 +483,8 @@ public final class Replicator {
         || !validateReply(follower, reply, nowNanos)) {
       return;
     }
-    follower.recordContact(nowNanos);
-    follower.meter.onChunkAcknowledged(OutgoingSnapshot.sizeBytes(chunk));
+    follower.heartbeats.recordContact(nowNanos);
+    follower.health.meter().onChunkAcknowledged(OutgoingSnapshot.sizeBytes(chunk));
     if (chunk.last()) {
       follower.snapshot = null;
       follower.snapshotEndNanos = nowNanos;
@@ -601,11 +592,10 @@ public final class Replicator {
   }
 
   private void backOff(FollowerProgress follower, long nowNanos) {
-    follower.nextHeartbeatNanos = nowNanos + follower.retryNanos;
-    follower.retryNanos = Math.min(2 * follower.retryNanos, limits.heartbeatMaxNanos());
+    follower.heartbeats.backOff(limits, nowNanos);
     follower.lastReply = null;
     follower.problem = null;
-    follower.meter.onLinkFailed();
+    follower.health.meter().onLinkFailed();
     resetLink(follower);
     outbox.disconnect(follower.index);
   }

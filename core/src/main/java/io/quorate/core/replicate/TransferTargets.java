@@ -19,7 +19,7 @@ public final class TransferTargets {
 
   /** What the follower has last reported. */
   public DiskSpeed diskSpeed(int follower) {
-    return followers.get(follower).diskSpeed;
+    return followers.get(follower).health.diskSpeed();
   }
 
   /**
@@ -28,18 +28,17 @@ public final class TransferTargets {
    */
   public boolean isClose(int follower, long nowNanos) {
     return followers.isStreaming(follower, nowNanos)
-        && followers.lag().isClose(followers.get(follower));
+        && followers.lag().isClose(followers.get(follower).acknowledged.through());
   }
 
   /** Whether the follower's data differs from that of a majority. It is then never a target. */
   public boolean isDiverged(int follower) {
-    return followers.get(follower).foundDiverged || followers.get(follower).reportsDiverged;
+    return followers.get(follower).health.isDiverged();
   }
 
   /** Records the result of a comparison. It outlasts a restart of the follower. */
   public void setDiverged(int follower, boolean diverged) {
-    followers.get(follower).foundDiverged = diverged;
-    followers.get(follower).reportsDiverged = diverged;
+    followers.get(follower).health.setDiverged(diverged);
   }
 
   /** The best streaming voter; {@link JointConfig#NO_NODE} if there is none. */
@@ -55,8 +54,8 @@ public final class TransferTargets {
     return followers.all().stream()
         .filter(follower -> isCandidate(follower, nowNanos) && among.test(follower.index))
         .max(
-            Comparator.comparing((FollowerProgress follower) -> !follower.diskFull)
-                .thenComparing(follower -> !follower.diskSpeed.isSlow())
+            Comparator.comparing((FollowerProgress follower) -> !follower.health.isDiskFull())
+                .thenComparing(follower -> !follower.health.diskSpeed().isSlow())
                 .thenComparing(follower -> isClose(follower.index, nowNanos))
                 .thenComparing(this::isInPreferredZone)
                 .thenComparingLong(follower -> follower.acknowledged.through()))

@@ -1,6 +1,7 @@
 package io.quorate.core.role;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.health.HandoverReason;
 import io.quorate.core.message.VoteRequest;
 
 /** The port through which the core reports events. No listener may call the core. */

@@ -50,8 +50,8 @@ final class FollowerProgressTest {
 
   @Test
   void followerIsSilentOnlyAfterTheTimeout() {
-    follower.recordContact(100);
-    assertThat(follower.isSilent(140, 40)).isFalse();
-    assertThat(follower.isSilent(141, 40)).isTrue();
+    follower.heartbeats.recordContact(100);
+    assertThat(follower.heartbeats.isSilent(140, 40)).isFalse();
+    assertThat(follower.heartbeats.isSilent(141, 40)).isTrue();
   }
 }

@@ -92,8 +92,8 @@ final class AvailabilityMutants {
             "the leader relies on the full lease after requesting a short one",
             Invariant.READ_LEASE,
             "Replicator.java",
-            "follower.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();",
-            "follower.requestedReadLeaseNanos = heartbeat.settings().readLeaseNanos();"),
+            "heartbeats.requestedReadLeaseNanos = heartbeat.requestedReadLeaseNanos();",
+            "heartbeats.requestedReadLeaseNanos = heartbeat.settings().readLeaseNanos();"),
         Mutant.of(
             "a lowered minimum never rises again",
             Invariant.AVAILABLE,

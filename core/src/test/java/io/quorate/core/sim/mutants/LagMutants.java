@@ -15,7 +15,7 @@ final class LagMutants {
             "lag: a lagging follower counts towards readiness",
             Invariant.READINESS,
             "Followers.java",
-            "follower.health() == FollowerHealth.KEEPS_UP &&",
+            "follower.verdict() == Verdict.KEEPS_UP &&",
             "follower.entered &&"),
         Mutant.of(
             "lag: a distant follower lags",
@@ -27,8 +27,8 @@ final class LagMutants {
             "lag: a follower never recovers",
             Invariant.CONVERGENCE,
             "LagDetector.java",
-            "follower.lagging = follower.reached()",
-            "follower.lagging |= follower.reached()"),
+            "follower.lagging = position.reached()",
+            "follower.lagging |= position.reached()"),
         Mutant.of(
             "lag: a lagging quorum is no outage",
             Invariant.GRACE_OUTLASTS_OUTAGE,

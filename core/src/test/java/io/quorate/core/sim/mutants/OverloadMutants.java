@@ -15,13 +15,13 @@ public final class OverloadMutants {
             "overload: a late follower is lost",
             Invariant.DEFAULT_WRITES_FIRST,
             "LagDetector.java",
-            "follower.lagging && hasStalled(follower)",
+            "follower.lagging && hasStalled(follower, position)",
             "follower.lagging"),
         Mutant.of(
             "overload: no timeout is long enough for a late follower",
             Invariant.LOAD_FAILS_NO_TIMELY_WRITE,
-            "Followers.java",
-            "|| voter.catchUpNanos / CATCH_UP_MARGIN <= timeoutNanos",
+            "FollowerHealth.java",
+            "|| catchUpNanos / CATCH_UP_MARGIN <= timeoutNanos",
             ""),
         Mutant.of(
             "overload: late followers invite a takeover",
@@ -81,7 +81,7 @@ public final class OverloadMutants {
             "overload: writes that a heartbeat reports earn no share",
             Invariant.LOAD_IS_SERVED,
             "CatchUp.java",
-            "follower.meter.onWritesAcknowledged(bytesBetween(before, sent));",
+            "follower.health.meter().onWritesAcknowledged(bytesBetween(before, sent));",
             ""),
         Mutant.of(
             "overload: writes take the links just before their deadlines",

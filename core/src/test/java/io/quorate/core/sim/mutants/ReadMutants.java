@@ -26,9 +26,9 @@ final class ReadMutants {
             "a reader gets a lease from a heartbeat that was sent before a suspension",
             Invariant.READ_LEASE,
             "Replicator.java",
-            "follower.heartbeatInFlight = false;",
-            "follower.heartbeatInFlight = false;"
-                + " follower.heartbeatOffsetMillis = followers.wallOffsetMillis();"),
+            "follower.heartbeats.inFlight = false;",
+            "follower.heartbeats.inFlight = false;"
+                + " follower.heartbeats.offsetMillis = followers.wallOffsetMillis();"),
         Mutant.of(
             "a condition, unlike a reader, needs no lease to fail",
             Invariant.CONDITIONS,

@@ -22,7 +22,7 @@ final class ReplicationMutants {
             Invariant.OUTBOX,
             "Replicator.java",
             List.of(
-                "if (!follower.heartbeatInFlight || follower.heartbeatNumber != "
+                "if (!follower.heartbeats.inFlight || follower.heartbeats.number != "
                     + "heartbeatNumber) {",
                 "if (heartbeatNumber < 0) {",
                 "if (follower.isRetired(reply.process())) { backOff(follower, nowNanos);",

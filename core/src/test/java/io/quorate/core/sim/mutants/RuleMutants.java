@@ -39,7 +39,7 @@ public final class RuleMutants {
             "degraded: writes are admitted for a follower without progress",
             Invariant.NO_WORSE_THAN_DEAD,
             "FollowerHealth.java",
-            "|| follower.stalled",
+            "|| stalled",
             ""),
         Mutant.of(
             "degraded: a leader stays on its disk if default writes need it",
@@ -104,7 +104,7 @@ public final class RuleMutants {
         Mutant.of(
             "a leader keeps the read lease of a follower that has lost its disk",
             Invariant.READ_LEASE_WAS_GIVEN,
-            "FollowerProgress.java",
+            "FollowerHeartbeats.java",
             "readLeaseFromNanos = null;",
             ""),
         Mutant.of(

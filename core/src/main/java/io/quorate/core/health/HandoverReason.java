@@ -1,4 +1,4 @@
-package io.quorate.core.role;
+package io.quorate.core.health;
 
 /**
  * Why a leader begins a switchover by itself, the gravest reason first. See

@@ -1,10 +1,10 @@
-package io.quorate.core.replicate;
+package io.quorate.core.health;
 
 /**
  * Measures one follower's progress: how much it has taken, how long ago, and at what rate it
  * catches up. Replies to heartbeats are no progress, because a hung follower sends them, too.
  */
-final class ProgressMeter {
+public final class ProgressMeter {
 
   /** The bytes of all writes and chunks that the follower has acknowledged. Never decreases. */
   private long deliveredBytes;
@@ -32,30 +32,30 @@ final class ProgressMeter {
   private long unmeasuredNanos;
 
   /** The follower has acknowledged a write that it had not acknowledged before. */
-  void onWritesAcknowledged(long bytes) {
+  public void onWritesAcknowledged(long bytes) {
     sinceAcknowledgedNanos = 0;
     onChunkAcknowledged(bytes);
   }
 
-  void onChunkAcknowledged(long bytes) {
+  public void onChunkAcknowledged(long bytes) {
     deliveredBytes += bytes;
     onReturned();
   }
 
   /** The follower replies as a new process or after a silence, and gets time for a first step. */
-  void onReturned() {
+  public void onReturned() {
     sinceProgressNanos = 0;
     linkFailed = false;
   }
 
   /** Another part of a large request has arrived at the follower. */
-  void onTransferProgress() {
+  public void onTransferProgress() {
     if (!linkFailed) {
       sinceProgressNanos = 0;
     }
   }
 
-  void onLinkFailed() {
+  public void onLinkFailed() {
     linkFailed = true;
   }
 
@@ -84,7 +84,7 @@ final class ProgressMeter {
     unmeasuredNanos = 0;
   }
 
-  long deliveredBytes() {
+  public long deliveredBytes() {
     return deliveredBytes;
   }
 

@@ -1,14 +1,12 @@
-package io.quorate.core.membership;
+package io.quorate.core.health;
 
 import io.quorate.core.data.Invariants;
-import io.quorate.core.replicate.Followers;
-import io.quorate.core.role.HandoverReason;
 
 /**
  * The wait before a hand-over for one reason. A switchover holds all writes, so each attempt
- * doubles the wait for this node's next one. Owned by {@link Handover}.
+ * doubles the wait for this node's next one. Owned by {@code Handover}.
  */
-final class HandoverPause {
+public final class HandoverPause {
 
   private final HandoverReason reason;
   private final long linkTimeoutNanos;
@@ -17,20 +15,20 @@ final class HandoverPause {
   private long suitableMask;
 
   /** Since when each follower in {@link #suitableMask} has been suitable without interruption. */
-  private final long[] suitableSinceNanos = new long[Followers.MAX];
+  private final long[] suitableSinceNanos = new long[Long.SIZE];
 
   /** The recent attempts. Invariant: not negative. */
   private int attempts;
 
   private long attemptNanos;
 
-  HandoverPause(HandoverReason reason, long linkTimeoutNanos) {
+  public HandoverPause(HandoverReason reason, long linkTimeoutNanos) {
     this.reason = reason;
     this.linkTimeoutNanos = linkTimeoutNanos;
   }
 
   /** Records the followers that are suitable now, and returns those whose wait is over. */
-  long update(long suitable, long nowNanos) {
+  public long update(long suitable, long nowNanos) {
     if (nowNanos - attemptNanos > reason.forgetTimeouts() * linkTimeoutNanos) {
       forgetAttempts();
     }
@@ -51,18 +49,18 @@ final class HandoverPause {
   }
 
   /** Makes every follower begin its wait again. */
-  void restart() {
+  public void restart() {
     suitableMask = 0;
   }
 
-  void onAttempt(int target, long nowNanos) {
+  public void onAttempt(int target, long nowNanos) {
     Invariants.check((suitableMask & (1L << target)) != 0, "a hand-over has a suitable target");
     attempts++;
     attemptNanos = nowNanos;
     restart();
   }
 
-  void forgetAttempts() {
+  public void forgetAttempts() {
     attempts = 0;
   }
 }

@@ -1,9 +1,11 @@
-package io.quorate.core.state;
+package io.quorate.core.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.PersistenceWaits;
 import org.junit.jupiter.api.Test;
 
 final class DiskMonitorTest {

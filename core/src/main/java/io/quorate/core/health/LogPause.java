@@ -1,6 +1,7 @@
-package io.quorate.core.state;
+package io.quorate.core.health;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.state.NodeState;
 
 /**
  * Measures for how long a log has kept a write waiting although it has nothing to persist and its

@@ -1,9 +1,9 @@
-package io.quorate.core.replicate;
+package io.quorate.core.health;
 
 import java.util.ArrayDeque;
 
 /** Which versions have reached an age, to the precision of a tick. */
-final class VersionAges {
+public final class VersionAges {
 
   private record Sample(long lastVersion, long oldAfterNanos) {}
 
@@ -15,7 +15,7 @@ final class VersionAges {
   /**
    * @param ageNanos when the versions that were assigned since the last tick become old
    */
-  void tick(long lastVersion, long ageNanos, long nowNanos) {
+  public void tick(long lastVersion, long ageNanos, long nowNanos) {
     if (lastVersion > (recent.isEmpty() ? oldThrough : recent.getLast().lastVersion())) {
       recent.add(new Sample(lastVersion, nowNanos + ageNanos));
     }
@@ -25,7 +25,7 @@ final class VersionAges {
   }
 
   /** Forgets all samples, and takes exactly the versions through this one as old. */
-  void restartAt(long version) {
+  public void restartAt(long version) {
     recent.clear();
     oldThrough = version;
   }
@@ -48,7 +48,7 @@ final class VersionAges {
   }
 
   /** All versions through this one are old. Only a restart decreases it. */
-  long oldThrough() {
+  public long oldThrough() {
     return oldThrough;
   }
 }

@@ -1,7 +1,9 @@
-package io.quorate.core.state;
+package io.quorate.core.health;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.PersistenceWaits;
 
 /**
  * Judges the speed of this node's disk by its <em>waits</em>: the periods in which records are

@@ -1,21 +1,32 @@
-package io.quorate.core.replicate;
+package io.quorate.core.health;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.Backlog;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.view.FollowerState;
 
 /**
  * Decides which followers lag, and so what "soon" means: a write can be confirmed soon if followers
  * that do not lag can give it its quorum. Also decides which of those that lag have stalled. {@link
- * FollowerHealth} follows from both.
+ * FollowerHealth.Verdict} follows from both.
  *
  * <p>Heartbeats cannot tell. They pass a queue of writes that takes minutes to drain. So lag is the
  * age of the oldest write that a follower has not acknowledged. A follower whose disk stalls lags,
  * too.
  */
-final class LagDetector {
+public final class LagDetector {
+
+  /** How far replication to a follower has come. */
+  public interface Position {
+    /**
+     * Nothing through this version is in flight: the follower has acknowledged it, or gets it in
+     * the current snapshot.
+     */
+    long base();
+
+    /** No version through this one keeps a new write from reaching the follower. */
+    long reached();
+  }
 
   /**
    * A follower lags beyond this many link timeouts. With default settings, that is when a write
@@ -57,17 +68,17 @@ final class LagDetector {
   /** The time between the last two ticks, likewise. */
   private long elapsedNanos;
 
-  LagDetector(NodeState state, long linkTimeoutNanos) {
+  public LagDetector(NodeState state, long linkTimeoutNanos) {
     this.state = state;
     this.linkTimeoutNanos = linkTimeoutNanos;
   }
 
-  void onPaused(long nanos) {
+  public void onPaused(long nanos) {
     pausedNanos += nanos;
   }
 
   /** Ages the writes. */
-  void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     long last = state.history().backlog().last();
     long runningNanos = nowNanos - pausedNanos;
     elapsedNanos = runningNanos > tickedNanos ? runningNanos - tickedNanos : 0;
@@ -84,25 +95,26 @@ final class LagDetector {
     return (long) (linkTimeouts * linkTimeoutNanos) + DELAYS_PER_WRITE * delayNanos;
   }
 
-  /** Measures and judges a follower. Call this once for each follower after each {@link #tick}. */
-  void measure(FollowerProgress follower) {
-    boolean backlogged = follower.lagging && follower.state != FollowerState.PROBING;
-    follower.meter.tick(elapsedNanos, backlogged, allowanceNanos(LAG_TIMEOUTS));
+  /**
+   * Measures and judges a follower. Call this once for each follower after each {@link #tick}.
+   *
+   * @param probing whether the leader has no working link to the follower
+   */
+  public void measure(FollowerHealth follower, Position position, boolean probing) {
+    boolean backlogged = follower.lagging && !probing;
+    follower.meter().tick(elapsedNanos, backlogged, allowanceNanos(LAG_TIMEOUTS));
     Backlog backlog = state.history().backlog();
-    long lackedBytes = backlog.bytesBetween(follower.base(), backlog.last());
-    follower.catchUpNanos = follower.meter.nanosFor(lackedBytes, linkTimeoutNanos);
-    update(follower);
+    long lackedBytes = backlog.bytesBetween(position.base(), backlog.last());
+    follower.catchUpNanos = follower.meter().nanosFor(lackedBytes, linkTimeoutNanos);
+    update(follower, position);
   }
 
-  /** Judges the follower again. One that lags is no longer streaming. */
-  void update(FollowerProgress follower) {
+  /** Judges the follower again. */
+  public void update(FollowerHealth follower, Position position) {
     VersionAges expected = follower.lagging ? dueForRecovery : due;
     follower.lagging =
-        follower.reached() < expected.oldThrough() || follower.diskSpeed == DiskSpeed.STALLING;
-    follower.stalled = follower.lagging && hasStalled(follower);
-    if (follower.lagging && follower.state == FollowerState.STREAMING) {
-      follower.state = FollowerState.CATCHING_UP;
-    }
+        position.reached() < expected.oldThrough() || follower.diskSpeed() == DiskSpeed.STALLING;
+    follower.stalled = follower.lagging && hasStalled(follower, position);
   }
 
   /**
@@ -110,23 +122,23 @@ final class LagDetector {
    * failing disk, only acknowledged writes count: its snapshot starts over and over, and it
    * receives requests that it cannot persist.
    */
-  private boolean hasStalled(FollowerProgress follower) {
+  private boolean hasStalled(FollowerHealth follower, Position position) {
     long limitNanos = allowanceNanos(RECOVERY_TIMEOUTS);
     if (follower.hasFailingDisk()) {
-      return follower.reached() < dueForRecovery.oldThrough()
-          && follower.meter.sinceAcknowledgedNanos() > limitNanos;
+      return position.reached() < dueForRecovery.oldThrough()
+          && follower.meter().sinceAcknowledgedNanos() > limitNanos;
     }
-    return follower.base() < dueForRecovery.oldThrough()
-        && follower.meter.sinceProgressNanos() > limitNanos;
+    return position.base() < dueForRecovery.oldThrough()
+        && follower.meter().sinceProgressNanos() > limitNanos;
   }
 
-  /** Whether the follower has acknowledged all but the most recent writes. */
-  boolean isClose(FollowerProgress follower) {
-    return follower.acknowledged.through() >= dueIfClose.oldThrough();
+  /** Whether a follower that has all versions through this one lacks only the most recent. */
+  public boolean isClose(long acknowledgedThrough) {
+    return acknowledgedThrough >= dueIfClose.oldThrough();
   }
 
   /** Whether this version was assigned more than a link timeout ago. */
-  boolean isOld(long version) {
+  public boolean isOld(long version) {
     return version <= slow.oldThrough();
   }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.health;
+
+import org.jspecify.annotations.NullMarked;
