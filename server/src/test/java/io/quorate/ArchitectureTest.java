@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the allowed dependencies between the packages of a node, in all three modules. */
 final class ArchitectureTest {
@@ -88,6 +92,7 @@ final class ArchitectureTest {
           "io.quorate.core.compare",
           "io.quorate.core.membership",
           "io.quorate.core.queue",
+          "io.quorate.core.flow",
           "io.quorate.core.role",
           "io.quorate.core.election",
           "io.quorate.core.follower",
@@ -119,6 +124,35 @@ final class ArchitectureTest {
           .resideInAnyPackage(PACKAGES.subList(0, i).toArray(String[]::new))
           .check(SERVER);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "write.ConfirmationRule",
+        "write.Barriers",
+        "write.VisibilityOrder",
+        "election.VoteCollector",
+        "election.StatePull"
+      })
+  void rulesThatProtectDataUseNoPolicy(String rule) {
+
+    noClasses()
+        .that()
+        .haveNameMatching(Pattern.quote("io.quorate.core." + rule) + "(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.quorate.core.flow", "io.quorate.core.health")
+        .check(SERVER);
+  }
+
+  @Test
+  void flowControlHasOnePublicClass() {
+    assertThat(SERVER.getPackage("io.quorate.core.flow").getClasses())
+        .filteredOn(
+            type -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+        .extracting(JavaClass::getSimpleName)
+        .containsExactly("FlowControl");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
+import io.quorate.core.leader.LeaderObserver;
 import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatReply;
@@ -79,7 +80,8 @@ public final class LeaderFixture implements Outbox {
                 new ClusterClock(now -> 0, new Store(HeapRegions.NONE), 0),
                 new PendingResponses(limits),
                 this,
-                new RequestNumbers())
+                new RequestNumbers(),
+                LeaderObserver.NONE)
             .inMemory(new ProcessIdentity(0, 1), names, 42, followers, 1, nowNanos);
     for (int round = 0; round < STARTUP_ROUNDS; round++) {
       nowNanos += HEARTBEAT_NANOS;

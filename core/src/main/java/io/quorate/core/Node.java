@@ -4,6 +4,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.Feed;
+import io.quorate.core.flow.FlowControl;
 import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
@@ -15,6 +16,7 @@ import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.queue.LeaderAvailability;
+import io.quorate.core.queue.QueuedWrite;
 import io.quorate.core.queue.WriteQueue;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.role.ClusterChangeSlot;
@@ -58,6 +60,7 @@ public final class Node {
   private final RoleManager roles;
   private final ClusterChangeSlot slot = new ClusterChangeSlot();
   private final LeaderAvailability availability;
+  private final FlowControl<QueuedWrite> flow;
   private final WriteQueue queue;
   private final PendingResponses responses;
   private final Switchover switchover;
@@ -99,16 +102,17 @@ public final class Node {
             nowNanos);
     this.progressReplies = new ProgressReplies(state, follower, persistence, diskMonitor);
     this.responses = new PendingResponses(settings.limits());
+    this.flow = new FlowControl<>(settings.limits(), responses.budget(), state.history().backlog());
     RoleFactory factory =
         new RoleFactory(
-            settings, state, follower, persistence, diskMonitor, outbox, clock, responses);
+            settings, state, follower, persistence, diskMonitor, outbox, clock, responses, flow);
     this.roles =
         new RoleManager(settings, state, factory, persistence, diskMonitor, outbox, listener);
     follower.setVoteListener(roles::reportVote);
     this.notifier = new CommitNotifier(state, follower, roles, responses);
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.availability = new LeaderAvailability(roles, state, slot, follower);
-    this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses);
+    this.queue = new WriteQueue(availability, state, clock, settings.limits(), responses, flow);
     this.idleTime =
         new IdleTime(state, clock, roles, responses, queue, settings.limits().linkTimeoutNanos());
     this.switchover = new Switchover(roles, state, diskMonitor, slot, outbox, settings.limits());
@@ -330,6 +334,10 @@ public final class Node {
    */
   public FailStop failStop() {
     return failStop;
+  }
+
+  public FlowControl<?> flow() {
+    return flow;
   }
 
   public DiskMonitor diskMonitor() {

@@ -8,6 +8,7 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
+import io.quorate.core.leader.LeaderObserver;
 import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -104,7 +105,15 @@ public final class Cores {
       Outbox outbox) {
     var state = new NodeState(limits.backlogBytes());
     var responses = new PendingResponses(limits);
-    return new LeaderFactory(state, "", limits, clock(), responses, outbox, new RequestNumbers())
+    return new LeaderFactory(
+            state,
+            "",
+            limits,
+            clock(),
+            responses,
+            outbox,
+            new RequestNumbers(),
+            LeaderObserver.NONE)
         .inMemory(process, names, LEADERSHIP_ID, startQuorum, MIN_WRITE_QUORUM, 0);
   }
 

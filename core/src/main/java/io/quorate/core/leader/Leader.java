@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class Leader {
 
   private final LeaderSettings settings;
+  private final LeaderLimits limits;
   private final ClusterClock clock;
   private final NodeState state;
   private final PendingResponses responses;
@@ -62,6 +63,7 @@ public final class Leader {
   private final CommitTracker commits;
   private final WritePath writes;
   private final Replicator replicator;
+  private final LeaderObserver observer;
   private boolean stopped;
 
   /** Called by {@link LeaderFactory}. */
@@ -71,10 +73,12 @@ public final class Leader {
       LeadershipClaim claim,
       LeaderSettings settings,
       long nowNanos) {
-    LeaderLimits limits = node.limits().forFollowers(followers.sizeWithLearner());
+
     this.state = node.state();
     this.clock = node.clock();
     this.responses = node.responses();
+    this.observer = node.observer();
+    this.limits = node.limits().forFollowers(followers.sizeWithLearner());
     this.settings = settings;
     this.claim = claim;
     this.followers = followers;
@@ -112,7 +116,8 @@ public final class Leader {
                     context.contact(),
                     node.outbox(),
                     limits,
-                    node.numbers()),
+                    node.numbers(),
+                    node.observer()::onRoundTrip),
             nowNanos);
     this.replicator = writes.replicator();
   }
@@ -128,8 +133,10 @@ public final class Leader {
     readClocks(nowNanos);
     advance(nowNanos);
     commits.update(claim.leadership());
+    observer.beforeTick(nowNanos);
     replicator.tick(nowNanos);
     writes.tick(nowNanos);
+    observer.afterTick(nowNanos);
   }
 
   /** Claims the epoch and starts to serve, each as soon as its preconditions hold. */
@@ -205,6 +212,7 @@ public final class Leader {
     store().setLeaderEpoch(0);
     writes.abandon();
     settingsChanges.abandon();
+    observer.onStopped();
   }
 
   /** Whether this leader accepts reads and writes. */
@@ -295,6 +303,14 @@ public final class Leader {
 
   public LeaderSettings settings() {
     return settings;
+  }
+
+  public LeaderLimits limits() {
+    return limits;
+  }
+
+  public DefaultQuorum defaultQuorum() {
+    return defaultQuorum;
   }
 
   public WritePath writes() {

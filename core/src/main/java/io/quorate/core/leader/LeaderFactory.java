@@ -22,7 +22,8 @@ public record LeaderFactory(
     ClusterClock clock,
     PendingResponses responses,
     Outbox outbox,
-    RequestNumbers numbers) {
+    RequestNumbers numbers,
+    LeaderObserver observer) {
 
   /**
    * A leader without disks. It starts empty, and must poll its followers before it claims an epoch.
@@ -43,7 +44,7 @@ public record LeaderFactory(
     LeaderSettings settings = LeaderSettings.inMemory(process, initialMinimum);
     List<FollowerProgress> progress = FollowerProgress.of(names, limits);
     var claim = new LeadershipClaim(progress, leadershipId, startQuorum);
-    return new Leader(this, followers(progress, settings), claim, settings, nowNanos);
+    return begin(followers(progress, settings), claim, settings, nowNanos);
   }
 
   /**
@@ -54,8 +55,15 @@ public record LeaderFactory(
   public Leader elected(Membership members, LeaderSettings settings, long nowNanos) {
     Followers followers = followers(FollowerProgress.of(members, limits), settings);
     var claim = new LeadershipClaim(state.epochState().leadership());
-    Leader leader = new Leader(this, followers, claim, settings, nowNanos);
+    Leader leader = begin(followers, claim, settings, nowNanos);
     leader.replicator().heartbeatAll(nowNanos);
+    return leader;
+  }
+
+  private Leader begin(
+      Followers followers, LeadershipClaim claim, LeaderSettings settings, long nowNanos) {
+    var leader = new Leader(this, followers, claim, settings, nowNanos);
+    observer.onBegun(leader);
     return leader;
   }
 

@@ -5,6 +5,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
+import io.quorate.core.flow.FlowControl;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
@@ -13,7 +14,6 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.write.Proposal;
-import io.quorate.core.write.WriteLane;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class Dispatcher {
   private final ClusterClock clock;
   private final QueuedWrites queued;
   private final WaitLines lines;
-  private final Throttle throttle;
+  private final FlowControl<QueuedWrite> flow;
 
   /** Writes in line that have become retries. A retry writes nothing, so it needs no turn. */
   private final ArrayDeque<QueuedWrite> retries = new ArrayDeque<>();
@@ -61,8 +61,8 @@ final class Dispatcher {
       Disk disk,
       ClusterClock clock,
       QueuedWrites queued,
-      Throttle throttle) {
-    this.throttle = throttle;
+      FlowControl<QueuedWrite> flow) {
+    this.flow = flow;
     this.availability = availability;
     this.disk = disk;
     this.clock = clock;
@@ -111,12 +111,14 @@ final class Dispatcher {
   private void retryThrottledLines(@Nullable Leader leader, long nowNanos) {
     QueuedWrite first = awaitsLinks;
     if (first != null
-        && (leader == null
-            || first.state != State.IN_LINE
-            || !throttle.holdsInLine(first, leader, nowNanos))) {
+        && (leader == null || first.state != State.IN_LINE || !awaitsLinks(first, nowNanos))) {
       awaitsLinks = null;
       lines.retryStalled();
     }
+  }
+
+  private boolean awaitsLinks(QueuedWrite write, long nowNanos) {
+    return write instanceof WaitingWrite && flow.holdsInLine(write.request, nowNanos);
   }
 
   private void drainHeld(@Nullable Leader leader, long nowNanos) {
@@ -125,12 +127,9 @@ final class Dispatcher {
       if (next == null) {
         return;
       }
-      if (leader != null) {
-        next.lane = laneOf(next.request, leader);
-      }
       if (leader != null
-          && (logBusy || throttle.mustWait(next.request, next.lane, leader, nowNanos))) {
-        queued.throttle(next, nowNanos);
+          && (logBusy || flow.mustWait(next.request, /* urgent= */ false, nowNanos))) {
+        queued.throttle(next, /* urgent= */ false, nowNanos);
       } else {
         dispatch(next, leader, nowNanos);
       }
@@ -138,18 +137,20 @@ final class Dispatcher {
   }
 
   private void drainThrottled(@Nullable Leader leader, long nowNanos) {
-    while (!logBusy) {
-      QueuedWrite next = throttle.next(leader, nowNanos);
-      if (next == null) {
+    while (!logBusy && !flow.isEmpty()) {
+      FlowControl.Place<QueuedWrite> place =
+          flow.next(request -> availability.mustWait(request, nowNanos), leader != null, nowNanos);
+      if (place == null) {
         return;
       }
-      if (leader != null && throttle.sheds(next, leader, nowNanos)) {
-        queued.refuse(next, Throttle.STILL_BEHIND);
+      QueuedWrite next = place.write();
+      if (leader != null && flow.sheds(place, nowNanos)) {
+        queued.refuse(next, FlowControl.STILL_BEHIND);
         continue;
       }
       dispatch(next, leader, nowNanos);
       if (next.state != State.THROTTLED) {
-        queued.throttled().onServed(next);
+        flow.onServed(place, next.chargedBytes);
       }
     }
   }
@@ -165,10 +166,6 @@ final class Dispatcher {
       propose(write, leader, nowNanos);
     }
     serveLines(leader, nowNanos);
-  }
-
-  private static WriteLane laneOf(WriteRequest request, Leader leader) {
-    return leader.writes().backPressure().laneOf(request);
   }
 
   /** Another node leads, or none will. */
@@ -198,24 +195,22 @@ final class Dispatcher {
       request.waiter().refused(availability.redirect());
       return;
     }
-    WriteLane lane = urgent ? WriteLane.LOCKS : laneOf(request, leader);
-    if (logBusy || throttle.mustWait(request, lane, leader, nowNanos)) {
-      enterLane(request, lane, nowNanos);
+    if (logBusy || flow.mustWait(request, urgent, nowNanos)) {
+      throttle(request, urgent, nowNanos);
     } else if (isBehindClaim(request, leader, nowNanos)) {
       var write = new QueuedWrite(request);
       if (fits(write, queued.refusal(write))) {
         enterLine(write, nowNanos);
       }
     } else if (logBusy || propose(request, leader, nowNanos) == Proposal.DEFERRED) {
-      enterLane(request, lane, nowNanos);
+      throttle(request, urgent, nowNanos);
     }
   }
 
-  private void enterLane(WriteRequest request, WriteLane lane, long nowNanos) {
+  private void throttle(WriteRequest request, boolean urgent, long nowNanos) {
     var write = new QueuedWrite(request);
-    write.lane = lane;
-    if (fits(write, queued.refusalToThrottle(write))) {
-      queued.throttle(write, nowNanos);
+    if (fits(write, flow.refusal(request, urgent)) && fits(write, queued.refusal(write))) {
+      queued.throttle(write, urgent, nowNanos);
     }
   }
 
@@ -326,7 +321,7 @@ final class Dispatcher {
     } else if (availability.mustWait(write.request, nowNanos)) {
       awaitsFollowers = true;
       lines.stall(write);
-    } else if (throttle.holdsInLine(write, leader, nowNanos)) {
+    } else if (awaitsLinks(write, nowNanos)) {
       awaitsLinks = awaitsLinks == null ? write : awaitsLinks;
       lines.stall(write);
     } else {
@@ -417,11 +412,15 @@ final class Dispatcher {
   }
 
   private Proposal propose(WriteRequest request, Leader leader, long nowNanos) {
+    long before = leader.lastVersion();
     Proposal proposal = leader.writes().propose(request, nowNanos);
     if (proposal == Proposal.DEFERRED) {
       awaitLog();
-    } else if (proposal == Proposal.APPENDED && !lines.isEmpty()) {
-      retries.addAll(queued.copiesOf(request));
+    } else if (proposal == Proposal.APPENDED) {
+      flow.onAppended(request, before, nowNanos);
+      if (!lines.isEmpty()) {
+        retries.addAll(queued.copiesOf(request));
+      }
     }
     return proposal;
   }

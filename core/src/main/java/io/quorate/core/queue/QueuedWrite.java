@@ -1,13 +1,13 @@
 package io.quorate.core.queue;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.flow.FlowControl;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.state.Deadlines;
 import io.quorate.core.store.Store;
-import io.quorate.core.write.WriteLane;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,16 +66,8 @@ public sealed class QueuedWrite permits WaitingWrite {
   /** Invariant: set exactly while the write is in line or reserved. */
   @Nullable Line line;
 
-  /** Where the write waits if it is throttled. Does not change while it is. */
-  WriteLane lane = WriteLane.LOCKS;
-
-  /** Since when the write is throttled. */
-  long throttledNanos;
-
-  /** Invariant: set only while both writes are throttled. */
-  @Nullable QueuedWrite earlierOfConnection;
-
-  @Nullable QueuedWrite laterOfConnection;
+  /** Invariant: set exactly while the write is throttled. */
+  FlowControl.@Nullable Place<QueuedWrite> place;
 
   /** What the budget was charged for the write. */
   long chargedBytes;

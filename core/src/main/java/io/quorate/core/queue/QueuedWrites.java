@@ -4,6 +4,7 @@ import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.RequestId;
+import io.quorate.core.flow.FlowControl;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.response.PendingResponses;
@@ -45,13 +46,12 @@ final class QueuedWrites {
   private final LeaderLimits limits;
   private final PendingResponses responses;
   private final RequestBudget budget;
+  private final FlowControl<QueuedWrite> flow;
   private final WaitLines lines;
   private final Deadlines<QueuedWrite> deadlines = new Deadlines<>();
 
   /** The held writes of each quorum, oldest first. Invariant: no set is empty. */
   private final Map<Quorum, Set<QueuedWrite>> held = new LinkedHashMap<>();
-
-  private final ThrottledWrites throttled = new ThrottledWrites();
 
   private final Map<Reservation, WaitingWrite> reserved = new HashMap<>();
 
@@ -73,7 +73,13 @@ final class QueuedWrites {
   private long arrivals;
   private long lastTicket;
 
-  QueuedWrites(Store store, ClusterClock clock, LeaderLimits limits, PendingResponses responses) {
+  QueuedWrites(
+      Store store,
+      ClusterClock clock,
+      LeaderLimits limits,
+      PendingResponses responses,
+      FlowControl<QueuedWrite> flow) {
+    this.flow = flow;
     this.store = store;
     this.clock = clock;
     this.limits = limits;
@@ -84,10 +90,6 @@ final class QueuedWrites {
 
   WaitLines lines() {
     return lines;
-  }
-
-  ThrottledWrites throttled() {
-    return throttled;
   }
 
   int places() {
@@ -142,19 +144,6 @@ final class QueuedWrites {
     return fits ? null : new Refusal(Refusal.Kind.TOO_MANY_WAITING, budget.describeFull());
   }
 
-  /**
-   * As {@link #refusal}, for a write that is to be throttled. Other quorums than the default get
-   * only a part of the queue, or they could keep out default writes.
-   */
-  @Nullable Refusal refusalToThrottle(QueuedWrite write) {
-    boolean full =
-        2L * throttled.otherQuorums() >= limits.waitingWrites()
-            || throttled.otherQuorumBytes() >= budget.limitBytes() / 4 * 3;
-    return full && write.lane.hasOtherQuorum()
-        ? tooMany(throttled.otherQuorums() + " writes wait for followers that are behind")
-        : refusal(write);
-  }
-
   private static Refusal tooMany(String cause) {
     return new Refusal(Refusal.Kind.TOO_MANY_WAITING, cause + ", and fill the queue");
   }
@@ -203,10 +192,10 @@ final class QueuedWrites {
     write.request.waiter().refused(refusal);
   }
 
-  /** Makes the write wait in its {@link QueuedWrite#lane}. */
-  void throttle(QueuedWrite write, long nowNanos) {
-    write.throttledNanos = nowNanos;
+  /** Makes the write wait for capacity. Nothing else moves a write to {@link State#THROTTLED}. */
+  void throttle(QueuedWrite write, boolean urgent, long nowNanos) {
     moveTo(write, State.THROTTLED);
+    write.place = flow.add(write, write.request, urgent, write.chargedBytes, nowNanos);
   }
 
   /** Every change of a write's state or deadline goes through here. */
@@ -237,11 +226,10 @@ final class QueuedWrites {
     WriteRequest.Idempotency idempotency = write.request.idempotency();
     if (write.state == State.HELD) {
       held.computeIfAbsent(quorumOf(write), first -> new LinkedHashSet<>()).add(write);
-    } else if (write.state == State.THROTTLED) {
-      throttled.add(write);
+
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.put(reservationOf(waiting), waiting);
-    } else if (idempotency != null) {
+    } else if (write.state == State.IN_LINE && idempotency != null) {
       copies.computeIfAbsent(idempotency.id(), first -> new LinkedHashSet<>(2)).add(write);
     }
   }
@@ -254,7 +242,8 @@ final class QueuedWrites {
     if (write.state == State.HELD) {
       removeFrom(held, quorumOf(write), write);
     } else if (write.state == State.THROTTLED) {
-      throttled.remove(write);
+      flow.remove(Objects.requireNonNull(write.place));
+      write.place = null;
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.remove(reservationOf(waiting), waiting);
     } else if (idempotency != null) {

@@ -2,6 +2,7 @@ package io.quorate.core.queue;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.flow.FlowControl;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;
@@ -9,7 +10,6 @@ import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.write.BackPressure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class WriteQueue {
 
   private final LeaderAvailability availability;
   private final QueuedWrites queued;
-  private final Throttle throttle;
+  private final FlowControl<QueuedWrite> flow;
   private final Dispatcher dispatcher;
 
   /** The last tick at which this node accepted writes. */
@@ -41,11 +41,12 @@ public final class WriteQueue {
       NodeState state,
       ClusterClock clock,
       LeaderLimits limits,
-      PendingResponses responses) {
+      PendingResponses responses,
+      FlowControl<QueuedWrite> flow) {
     this.availability = availability;
-    this.queued = new QueuedWrites(state.store(), clock, limits, responses);
-    this.throttle = new Throttle(queued.throttled(), availability, limits.linkTimeoutNanos());
-    this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued, throttle);
+    this.queued = new QueuedWrites(state.store(), clock, limits, responses, flow);
+    this.flow = flow;
+    this.dispatcher = new Dispatcher(availability, state.disk(), clock, queued, flow);
   }
 
   /** The places in use: one for each key with a condition, of each write that waits for it. */
@@ -67,7 +68,7 @@ public final class WriteQueue {
   public boolean isCongested(long nowNanos) {
     return availability.openLeader() != null
         && !dispatcher.isLogBusy()
-        && throttle.isCongested(nowNanos);
+        && flow.isCongested(nowNanos);
   }
 
   /** Whether a write that has to wait for a leader or for capacity would be refused. */
@@ -109,9 +110,9 @@ public final class WriteQueue {
     Leader leader = availability.openLeader();
     if (leader != null
         && write.options.ticket() == 0
-        && throttle.holdsSmallerQuorum(write.request, leader, nowNanos)) {
+        && flow.holdsSmallerQuorum(write.request, nowNanos)) {
       // Throttled in its line, the write would claim its keys and so block default writes.
-      queued.refuse(write, BackPressure.BEHIND);
+      queued.refuse(write, FlowControl.BEHIND);
     } else if (leader != null) {
       dispatcher.onJoined(write, leader, nowNanos);
     }
@@ -219,7 +220,7 @@ public final class WriteQueue {
     }
     return write.state == State.IN_LINE && !dispatcher.isLineThrottled()
         ? NO_TURN
-        : Throttle.STILL_BEHIND;
+        : FlowControl.STILL_BEHIND;
   }
 
   /** A node that is cut off must not keep its waiting writes from the new leader. */

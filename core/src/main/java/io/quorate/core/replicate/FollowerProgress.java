@@ -245,8 +245,33 @@ public final class FollowerProgress implements LagDetector.Position {
     return snapshot == null || base > snapshot.head().version() ? base : acknowledged.through();
   }
 
-  FollowerHealth.Verdict verdict() {
-    return health.verdict(state == FollowerState.PROBING, entered);
+  public int index() {
+    return index;
+  }
+
+  public boolean isVoter() {
+    return voter;
+  }
+
+  public long session() {
+    return session;
+  }
+
+  /** Whether the leader has no working link to the follower. */
+  public boolean isProbing() {
+    return state == FollowerState.PROBING;
+  }
+
+  public boolean isSentSnapshot() {
+    return snapshot != null;
+  }
+
+  public FollowerHealth health() {
+    return health;
+  }
+
+  public FollowerHealth.Verdict verdict() {
+    return health.verdict(isProbing(), entered);
   }
 
   /** See {@link Followers#isNeededBySnapshot}. */

@@ -105,7 +105,7 @@ public final class Followers {
     return state.history().backlog().last();
   }
 
-  List<FollowerProgress> all() {
+  public List<FollowerProgress> all() {
     return all;
   }
 

@@ -29,6 +29,7 @@ import io.quorate.core.store.Store;
 import io.quorate.core.view.FollowerProblem;
 import io.quorate.core.view.FollowerState;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,7 @@ public final class Replicator {
   private final Followers followers;
   private final LeaderStanding standing;
   private final CatchUp catchUp;
-  private final ReplicationPace pace;
+  private final ObjLongConsumer<FollowerProgress> roundTrips;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private final LeaderSettings settings;
@@ -72,6 +73,9 @@ public final class Replicator {
    */
   private boolean membershipWasCommitted;
 
+  /**
+   * @param roundTrips is told the nanoseconds that each heartbeat has taken
+   */
   public Replicator(
       LeadershipClaim claim,
       LeaderSettings settings,
@@ -81,7 +85,8 @@ public final class Replicator {
       LeaderStanding standing,
       Outbox outbox,
       LeaderLimits limits,
-      RequestNumbers numbers) {
+      RequestNumbers numbers,
+      ObjLongConsumer<FollowerProgress> roundTrips) {
     this.claim = claim;
     this.settings = settings;
     this.writes = writes;
@@ -89,15 +94,11 @@ public final class Replicator {
     this.followers = followers;
     this.standing = standing;
     this.catchUp = new CatchUp(claim, state, writes, followers.lag(), outbox, limits, numbers);
-    this.pace = new ReplicationPace(followers.all(), state.history().backlog(), limits);
+    this.roundTrips = roundTrips;
     this.outbox = outbox;
     this.limits = limits;
     this.numbers = numbers;
     this.lacksQuorumSinceForced = settings.forced();
-  }
-
-  public ReplicationPace pace() {
-    return pace;
   }
 
   /**
@@ -149,10 +150,9 @@ public final class Replicator {
 
   public void tick(long nowNanos) {
     followers.lag().tick(nowNanos);
-    pace.tick(nowNanos);
     for (FollowerProgress follower : followers.all()) {
       follower.checkInvariants(state.history().backlog().last());
-      followers.lag().measure(follower.health, follower, follower.state == FollowerState.PROBING);
+      followers.lag().measure(follower.health, follower, follower.isProbing());
       if (follower.health.isLagging() && follower.state == FollowerState.STREAMING) {
         follower.state = FollowerState.CATCHING_UP;
       }
@@ -251,7 +251,7 @@ public final class Replicator {
     follower.heartbeats.recordContact(nowNanos);
     follower.problem = null;
     follower.heartbeats.recordRoundTrip(nowNanos);
-    pace.onHeartbeatReply(follower, nowNanos - follower.heartbeats.sentNanos);
+    roundTrips.accept(follower, nowNanos - follower.heartbeats.sentNanos);
     String mismatch = describeMismatch(reply.verdict());
     if (mismatch != null) {
       backOff(follower, nowNanos);

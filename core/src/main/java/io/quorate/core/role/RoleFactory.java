@@ -8,6 +8,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderFactory;
+import io.quorate.core.leader.LeaderObserver;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
@@ -37,7 +38,8 @@ public final class RoleFactory {
       DiskMonitor disk,
       Outbox outbox,
       ClusterClock clock,
-      PendingResponses responses) {
+      PendingResponses responses,
+      LeaderObserver observer) {
     this.settings = settings;
     this.state = state;
     this.follower = follower;
@@ -47,7 +49,7 @@ public final class RoleFactory {
     this.clock = clock;
     this.leaders =
         new LeaderFactory(
-            state, settings.zone(), settings.limits(), clock, responses, outbox, numbers);
+            state, settings.zone(), settings.limits(), clock, responses, outbox, numbers, observer);
   }
 
   /** A leader without disks, which has yet to claim its epoch. */

@@ -34,7 +34,6 @@ public final class WritePath {
   private final Retention retention;
 
   private final Replicator replicator;
-  private final BackPressure backPressure;
   private final Proposer proposer;
 
   /** All versions that this leader assigns are above this one. */
@@ -64,17 +63,11 @@ public final class WritePath {
     this.retention = new Retention(writes, context.limits(), context.clock().millis(nowNanos));
     var source = new ReplicationSource(writes, confirmer, retention, context.progress());
     this.replicator = replicatorOf.apply(source);
-    this.backPressure =
-        new BackPressure(defaultQuorum, context.followers(), replicator.pace(), context.limits());
     this.proposer = new Proposer(writes, confirmer, releaser, replicator, defaultQuorum, context);
   }
 
   public Replicator replicator() {
     return replicator;
-  }
-
-  public BackPressure backPressure() {
-    return backPressure;
   }
 
   public Expirer expirer() {
@@ -83,13 +76,7 @@ public final class WritePath {
 
   /** Puts or deletes keys. The waiter may get the outcome before this method returns. */
   public Proposal propose(WriteRequest request, long nowNanos) {
-    long before = writes.lastVersion();
-    Proposal proposal = proposer.propose(request, nowNanos);
-    if (proposal == Proposal.APPENDED) {
-      long last = writes.lastVersion();
-      backPressure.onAppended(request, last, writes.backlog().bytesBetween(before, last), nowNanos);
-    }
-    return proposal;
+    return proposer.propose(request, nowNanos);
   }
 
   /** Whether the latest write that did not fit in the store would be refused again. */
@@ -141,7 +128,6 @@ public final class WritePath {
   public void tick(long nowNanos) {
     Followers followers = context.followers();
     releaser.releaseStuck(context.minimum().enforced(), nowNanos);
-    backPressure.tick(this::isVisible, nowNanos);
     retention.forgetReceipts(context.clock().millis(nowNanos));
     if (proposer.space().isTakenBySnapshot()) {
       replicator.abandonSnapshotsThatHoldTombstones(nowNanos);

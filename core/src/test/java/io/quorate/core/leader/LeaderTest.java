@@ -95,7 +95,8 @@ final class LeaderTest {
     state.enterEpoch(new EpochState(CURRENT, base, true, false, List.of()));
     var clock = new ClusterClock(wall, state.store(), 0);
     var leaders =
-        new LeaderFactory(state, "", LIMITS, clock, responses, outbox, new RequestNumbers());
+        new LeaderFactory(
+            state, "", LIMITS, clock, responses, outbox, new RequestNumbers(), LeaderObserver.NONE);
     Leader leader =
         leaders.elected(
             new Membership(List.of("http://l", "http://f0", "http://f1", "http://f2"), 0, 1, 0, 0),

@@ -5,7 +5,6 @@ import static io.quorate.core.ScriptedCluster.delete;
 import static io.quorate.core.ScriptedCluster.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Cores;
 import io.quorate.core.ScriptedCluster;
 import io.quorate.core.Writes.RecordingWaiter;
 import io.quorate.core.data.Key;
@@ -33,7 +32,7 @@ final class RenewalReserveTest {
     write(new Change(LOCK, new byte[8], Condition.NONE, TTL_MILLIS));
     cluster.delayAppendsTo(0);
     // Back pressure does not hold writes for an injected delay, so all of these are pending.
-    Cores.leaderOf(cluster.leader).replicator().pace().setInjectedDelay(0, LATE);
+    cluster.leader.flow().setInjectedDelay(0, LATE);
     Change large = new Change(Key.of("large"), new byte[VALUE_BYTES], Condition.NONE, 0);
     for (int bytes = 0; bytes < BUDGET_BYTES; bytes += VALUE_BYTES) {
       assertThat(write(large).refusals).isEmpty();

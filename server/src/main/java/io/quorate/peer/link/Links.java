@@ -232,10 +232,7 @@ public final class Links implements Outbox {
 
   @Override
   public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
-    if (core().role() instanceof LeaderRole leading) {
-      long delayNanos = links.get(follower).delay().maxNanos();
-      leading.leader().replicator().pace().setInjectedDelay(follower, delayNanos);
-    }
+    core().flow().setInjectedDelay(follower, links.get(follower).delay().maxNanos());
     long sentMillis = core().clusterMillis(System.nanoTime());
     links
         .get(follower)

@@ -86,7 +86,7 @@ public final class OverloadMutants {
         Mutant.of(
             "overload: writes take the links just before their deadlines",
             Invariant.LOAD_IS_SERVED,
-            "Throttle.java",
+            "Shedding.java",
             "leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos)",
             "false"));
   }

@@ -1,4 +1,4 @@
-package io.quorate.core.replicate;
+package io.quorate.core.flow;
 
 /** The part of one follower's pace that a kind of write gets while the follower's link is full. */
 final class PaceShare {

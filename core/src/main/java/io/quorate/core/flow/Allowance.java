@@ -1,4 +1,4 @@
-package io.quorate.core.write;
+package io.quorate.core.flow;
 
 /**
  * Tracks which of one {@link WriteLane}'s writes are its newest few bytes. A follower that has all

@@ -1,7 +1,7 @@
-package io.quorate.core.queue;
+package io.quorate.core.flow;
 
 import io.quorate.core.data.Invariants;
-import io.quorate.core.write.WriteLane;
+import io.quorate.core.flow.FlowControl.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -14,17 +14,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue's index of the writes that wait for capacity on the links or in the log. Only the
- * oldest write of a connection is in its lane, so that a connection's writes keep their order and
- * hold up no other lane.
+ * The index of the writes that wait for capacity on the links or in the log. Only the oldest write
+ * of a connection is in its lane, so that a connection's writes keep their order and hold up no
+ * other lane.
  */
-final class ThrottledWrites {
+final class ThrottledWrites<W> {
 
-  private static final class Lane {
+  private static final class Lane<W> {
     final WriteLane kind;
 
     /** Oldest first. */
-    final Set<QueuedWrite> writes = new LinkedHashSet<>();
+    final Set<Place<W>> writes = new LinkedHashSet<>();
 
     /** The lanes that take turns are served in the order of this number (fair queueing). */
     long servedBytes;
@@ -37,18 +37,18 @@ final class ThrottledWrites {
     }
   }
 
-  private static final Comparator<Lane> TURNS =
-      Comparator.<Lane, Boolean>comparing(lane -> lane.kind != WriteLane.LOCKS)
+  private static final Comparator<Lane<?>> TURNS =
+      Comparator.<Lane<?>, Boolean>comparing(lane -> lane.kind != WriteLane.LOCKS)
           .thenComparing(lane -> lane.kind == WriteLane.SMALLER_QUORUM)
           .thenComparingLong(lane -> lane.servedBytes);
 
-  private final Map<WriteLane, Lane> lanes = new EnumMap<>(WriteLane.class);
+  private final Map<WriteLane, Lane<W>> lanes = new EnumMap<>(WriteLane.class);
 
   /** The lanes that have writes. Invariant: sorted by {@link #TURNS}. */
-  private final List<Lane> occupied = new ArrayList<>();
+  private final List<Lane<W>> occupied = new ArrayList<>();
 
   /** The newest write of each connection, which links to the earlier ones. */
-  private final Map<Integer, QueuedWrite> newestByConnection = new HashMap<>();
+  private final Map<Integer, Place<W>> newestByConnection = new HashMap<>();
 
   /** Where a lane resumes after it was empty. It saves up no turns meanwhile. */
   private long currentServedBytes;
@@ -60,15 +60,15 @@ final class ThrottledWrites {
 
   ThrottledWrites() {
     for (WriteLane kind : WriteLane.values()) {
-      lanes.put(kind, new Lane(kind));
+      lanes.put(kind, new Lane<>(kind));
     }
   }
 
-  void add(QueuedWrite write) {
+  void add(Place<W> write) {
     count(write, 1);
     laneOf(write).newestDeadlineNanos = write.request.deadlineNanos();
     int connection = write.request.waiter().connection();
-    QueuedWrite earlier = connection == 0 ? null : newestByConnection.put(connection, write);
+    Place<W> earlier = connection == 0 ? null : newestByConnection.put(connection, write);
     if (earlier == null) {
       enterLane(write);
     } else {
@@ -77,10 +77,10 @@ final class ThrottledWrites {
     }
   }
 
-  void remove(QueuedWrite write) {
+  void remove(Place<W> write) {
     count(write, -1);
-    QueuedWrite earlier = write.earlierOfConnection;
-    QueuedWrite later = write.laterOfConnection;
+    Place<W> earlier = write.earlierOfConnection;
+    Place<W> later = write.laterOfConnection;
     write.earlierOfConnection = null;
     write.laterOfConnection = null;
     int connection = write.request.waiter().connection();
@@ -101,15 +101,15 @@ final class ThrottledWrites {
     leaveLane(write);
   }
 
-  private void count(QueuedWrite write, int sign) {
+  private void count(Place<W> write, int sign) {
     if (write.lane.hasOtherQuorum()) {
       otherQuorums += sign;
-      otherQuorumBytes += sign * write.chargedBytes;
+      otherQuorumBytes += sign * write.heapBytes;
     }
   }
 
-  private void enterLane(QueuedWrite write) {
-    Lane lane = laneOf(write);
+  private void enterLane(Place<W> write) {
+    Lane<W> lane = laneOf(write);
     if (lane.writes.isEmpty()) {
       lane.servedBytes = Math.max(lane.servedBytes, currentServedBytes);
       occupied.add(lane);
@@ -118,8 +118,8 @@ final class ThrottledWrites {
     lane.writes.add(write);
   }
 
-  private void leaveLane(QueuedWrite write) {
-    Lane lane = laneOf(write);
+  private void leaveLane(Place<W> write) {
+    Lane<W> lane = laneOf(write);
     boolean removed = lane.writes.remove(write);
     Invariants.check(removed, "a queued write is in the index of its state");
     if (lane.writes.isEmpty()) {
@@ -127,22 +127,22 @@ final class ThrottledWrites {
     }
   }
 
-  /** The write has gone to the leader, which moves its lane back in the turns. */
-  void onServed(QueuedWrite write) {
-    if (write.lane.takesTurns()) {
-      Lane lane = laneOf(write);
+  /** A write of this size has gone to the leader, which moves its lane back in the turns. */
+  void onServed(WriteLane kind, long bytes) {
+    if (kind.takesTurns()) {
+      Lane<W> lane = Objects.requireNonNull(lanes.get(kind));
       currentServedBytes = lane.servedBytes;
-      lane.servedBytes += write.chargedBytes;
+      lane.servedBytes += bytes;
       occupied.sort(TURNS);
     }
   }
 
-  private Lane laneOf(QueuedWrite write) {
+  private Lane<W> laneOf(Place<W> write) {
     return Objects.requireNonNull(lanes.get(write.lane));
   }
 
   /** The oldest write of the lane with this place in the turns, from 0; null beyond the last. */
-  @Nullable QueuedWrite first(int place) {
+  @Nullable Place<W> first(int place) {
     return place < occupied.size() ? occupied.get(place).writes.iterator().next() : null;
   }
 
@@ -170,7 +170,7 @@ final class ThrottledWrites {
   }
 
   /** The deadline of the newest write in the same lane. */
-  long newestDeadlineNanos(QueuedWrite write) {
+  long newestDeadlineNanos(Place<W> write) {
     return laneOf(write).newestDeadlineNanos;
   }
 

@@ -1,4 +1,4 @@
-package io.quorate.core.write;
+package io.quorate.core.flow;
 
 import java.util.function.LongPredicate;
 

@@ -1,10 +1,10 @@
-package io.quorate.core.write;
+package io.quorate.core.flow;
 
 /**
  * The kinds of writes that wait separately for capacity, so that a flood of one kind does not keep
- * out the others; see docs/internals/writes.md#back-pressure.
+ * out the others; see docs/internals/flow-control.md.
  */
-public enum WriteLane {
+enum WriteLane {
   /** Renewals and releases, which come first: a late renewal loses a lock. */
   LOCKS,
 
@@ -21,16 +21,16 @@ public enum WriteLane {
   SMALLER_QUORUM;
 
   /** Whether the writes have another quorum than the default. */
-  public boolean hasOtherQuorum() {
+  boolean hasOtherQuorum() {
     return this == LARGER_QUORUM || this == SMALLER_QUORUM;
   }
 
-  public boolean hasDefaultQuorum() {
+  boolean hasDefaultQuorum() {
     return this == SMALL_DEFAULT || this == LARGE_DEFAULT;
   }
 
   /** Whether the lane takes turns with the others that wait for at least the default quorum. */
-  public boolean takesTurns() {
+  boolean takesTurns() {
     return this != LOCKS && this != SMALLER_QUORUM;
   }
 }

@@ -1,11 +1,11 @@
-package io.quorate.core.replicate;
+package io.quorate.core.flow;
 
 import io.quorate.core.health.FollowerHealth.Verdict;
 import io.quorate.core.health.ProgressMeter;
 import io.quorate.core.health.VersionAges;
+import io.quorate.core.replicate.FollowerProgress;
 import io.quorate.core.state.Backlog;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.view.FollowerState;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +19,7 @@ import java.util.List;
  *
  * <p>Each mask has only voters that are not {@linkplain Verdict#LOST lost}: bit f is follower f.
  */
-public final class ReplicationPace {
+final class ReplicationPace {
 
   /** Each kind of write may always have this many bytes outstanding: 0.26 s at 2 Mbit/s. */
   private static final long ALLOWANCE_BYTES = 64 << 10;
@@ -33,7 +33,7 @@ public final class ReplicationPace {
   private static final long NO_SESSION = -1;
 
   /** The writes that have a {@link PaceShare}, by their quorum compared with the default. */
-  public enum Quorums {
+  enum Quorums {
     SMALLER,
     LARGER
   }
@@ -106,20 +106,20 @@ public final class ReplicationPace {
   }
 
   /** So many bytes of one kind of write may be outstanding at any pace. */
-  public long allowanceBytes() {
+  long allowanceBytes() {
     return allowanceBytes;
   }
 
   /** Sets the longest injected delay of a link. A write in that delay is in no queue. */
-  public void setInjectedDelay(int follower, long nanos) {
+  void setInjectedDelay(int follower, long nanos) {
     links[follower].injectedDelayNanos = nanos;
   }
 
   /** A queue must not lengthen the round trip, or the longer one would allow a longer queue. */
   void onHeartbeatReply(FollowerProgress follower, long roundTripNanos) {
-    Link link = links[follower.index];
+    Link link = links[follower.index()];
     boolean idle =
-        follower.snapshot == null && link.brief.acknowledged.oldThrough() == backlog.last();
+        !follower.isSentSnapshot() && link.brief.acknowledged.oldThrough() == backlog.last();
     if (idle || link.roundTripNanos == 0 || roundTripNanos < link.roundTripNanos) {
       link.roundTripNanos = roundTripNanos;
     }
@@ -127,15 +127,15 @@ public final class ReplicationPace {
 
   void tick(long nowNanos) {
     for (FollowerProgress follower : followers) {
-      Link link = links[follower.index];
+      Link link = links[follower.index()];
       long base = follower.base();
-      if (link.session != follower.session) {
+      if (link.session != follower.session()) {
         // What a follower already had, or gets in a snapshot, says nothing about its pace.
         link.full.acknowledged.restartAt(base);
         link.brief.acknowledged.restartAt(base);
         link.bandwidth.restart();
         link.waitingSinceNanos = nowNanos;
-        link.session = follower.state == FollowerState.PROBING ? NO_SESSION : follower.session;
+        link.session = follower.isProbing() ? NO_SESSION : follower.session();
       }
       link.disk.tick(follower, backlog, nowNanos);
       long distanceNanos =
@@ -171,7 +171,7 @@ public final class ReplicationPace {
   }
 
   private void creditShares(Link link, FollowerProgress follower) {
-    long newBytes = follower.health.meter().deliveredBytes() - link.sharedThroughBytes;
+    long newBytes = follower.health().meter().deliveredBytes() - link.sharedThroughBytes;
     link.sharedThroughBytes += newBytes;
     if (follower.verdict() == Verdict.LOST || link.base >= backlog.last()) {
       link.smallerQuorums.reset();
@@ -183,14 +183,14 @@ public final class ReplicationPace {
   }
 
   /** Charges a write to its share of every follower's pace. */
-  public void chargeShare(Quorums quorums, long bytes) {
+  void chargeShare(Quorums quorums, long bytes) {
     for (Link link : links) {
       link.share(quorums).charge(bytes);
     }
   }
 
   /** The followers to which no version through this one is still on its way. */
-  public long holdingMask(long version) {
+  long holdingMask(long version) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       mask |= setsPace(i) && followers.get(i).base() >= version ? 1L << i : 0;
@@ -199,7 +199,7 @@ public final class ReplicationPace {
   }
 
   /** The followers whose links can take this many more bytes. */
-  public long withCapacityMask(long bytes) {
+  long withCapacityMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       mask |=
@@ -211,7 +211,7 @@ public final class ReplicationPace {
   }
 
   /** The followers whose links can take this many more bytes with a smaller quorum. */
-  public long withShortQueueMask(long bytes) {
+  long withShortQueueMask(long bytes) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       mask |= setsPace(i) && canTake(i, links[i].brief, 0, bytes) ? 1L << i : 0;
@@ -220,7 +220,7 @@ public final class ReplicationPace {
   }
 
   /** The followers of whose pace these quorums have not used up their share. */
-  public long withShareLeftMask(Quorums quorums) {
+  long withShareLeftMask(Quorums quorums) {
     long mask = 0;
     for (int i = 0; i < links.length; i++) {
       mask |= setsPace(i) && links[i].share(quorums).isLeft() ? 1L << i : 0;
@@ -230,7 +230,7 @@ public final class ReplicationPace {
 
   private boolean setsPace(int index) {
     FollowerProgress follower = followers.get(index);
-    return follower.voter && follower.verdict() != Verdict.LOST;
+    return follower.isVoter() && follower.verdict() != Verdict.LOST;
   }
 
   private boolean canTake(int index, Window window, long estimatedBytes, long bytes) {
@@ -245,7 +245,7 @@ public final class ReplicationPace {
     double inPeriod = (double) window.periodNanos / (window.periodNanos + link.gapNanos);
     long recentBytes =
         (long) (inPeriod * backlog.bytesBetween(window.acknowledged.oldThrough(), base));
-    return link.session == follower.session
+    return link.session == follower.session()
         && backlog.bytesBetween(base, sent) + bytes <= Math.max(recentBytes, estimatedBytes);
   }
 }

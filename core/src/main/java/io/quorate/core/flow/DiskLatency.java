@@ -1,6 +1,7 @@
-package io.quorate.core.replicate;
+package io.quorate.core.flow;
 
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.replicate.FollowerProgress;
 import io.quorate.core.state.Backlog;
 
 /**
@@ -27,7 +28,7 @@ final class DiskLatency {
   private long nanos;
 
   void tick(FollowerProgress follower, Backlog backlog, long nowNanos) {
-    if (follower.health.diskSpeed() == DiskSpeed.NORMAL) {
+    if (follower.health().diskSpeed() == DiskSpeed.NORMAL) {
       version = NO_VERSION;
       nanos = 0;
       return;

@@ -1,50 +1,54 @@
-package io.quorate.core.write;
+package io.quorate.core.flow;
 
-import io.quorate.core.data.Refusal;
+import io.quorate.core.flow.ReplicationPace.Quorums;
 import io.quorate.core.kv.WriteRequest;
+import io.quorate.core.leader.Leader;
 import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.replicate.Followers;
-import io.quorate.core.replicate.ReplicationPace;
-import io.quorate.core.replicate.ReplicationPace.Quorums;
+import io.quorate.core.state.Backlog;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.write.WritePath;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongPredicate;
 
 /**
  * Keeps the links of the default quorum short. Nothing overtakes a write once it is on a link, so
  * the writes beyond the followers' {@link ReplicationPace pace} wait in the leader's queue, where a
- * renewal can pass them. See docs/internals/writes.md#back-pressure.
+ * renewal can pass them. One instance measures one leadership.
  */
-public final class BackPressure {
-
-  /** For a write that cannot wait until the followers have caught up. */
-  public static final Refusal BEHIND =
-      new Refusal(
-          Refusal.Kind.TOO_MANY_WAITING,
-          "the followers are behind, and this write would not wait for them; send it again later,"
-              + " or with the default quorum");
+final class BackPressure {
 
   private record Lane(Allowance allowance, LaneLatency latency) {}
 
+  private final WritePath writes;
   private final DefaultQuorum defaultQuorum;
   private final Followers followers;
   private final ReplicationPace pace;
   private final Map<WriteLane, Lane> lanes = new EnumMap<>(WriteLane.class);
 
-  BackPressure(
-      DefaultQuorum defaultQuorum, Followers followers, ReplicationPace pace, LeaderLimits limits) {
-    this.defaultQuorum = defaultQuorum;
-    this.followers = followers;
-    this.pace = pace;
+  BackPressure(Leader leader, Backlog backlog) {
+    LeaderLimits limits = leader.limits();
+    this.writes = leader.writes();
+    this.defaultQuorum = leader.defaultQuorum();
+    this.followers = leader.followers();
+    this.pace = new ReplicationPace(followers.all(), backlog, limits);
     for (WriteLane lane : WriteLane.values()) {
       var allowance = new Allowance(pace.allowanceBytes());
       lanes.put(lane, new Lane(allowance, new LaneLatency(2 * limits.linkTimeoutNanos())));
     }
   }
 
-  public WriteLane laneOf(WriteRequest request) {
+  ReplicationPace pace() {
+    return pace;
+  }
+
+  /** Whether an earlier write has the request's idempotency key. A retry writes nothing. */
+  boolean isRetry(WriteRequest request) {
+    return writes.isRetry(request);
+  }
+
+  WriteLane laneOf(WriteRequest request) {
     if (keepsOrFreesLock(request)) {
       return WriteLane.LOCKS;
     }
@@ -78,7 +82,7 @@ public final class BackPressure {
    * @param hasTurn whether the links' spare capacity is this lane's. If not, the request may use
    *     only what is set aside for its lane
    */
-  public boolean holds(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
+  boolean holds(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
     if (lane == WriteLane.LOCKS) {
       return false;
     }
@@ -107,7 +111,7 @@ public final class BackPressure {
    * writes would leave them ever further behind, until all time out. If other writes keep those
    * links full, the request gets a share of their pace.
    */
-  public boolean holdsForOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
+  boolean holdsForOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
     if (!lane.hasOtherQuorum()) {
       return false;
     }
@@ -127,7 +131,7 @@ public final class BackPressure {
   }
 
   /** How long the lane's recent writes were pending, up to two link timeouts. */
-  public long latencyNanos(WriteLane lane) {
+  long latencyNanos(WriteLane lane) {
     return stateOf(lane).latency().nanos();
   }
 
@@ -146,9 +150,9 @@ public final class BackPressure {
     return lane == WriteLane.SMALLER_QUORUM ? Quorums.SMALLER : Quorums.LARGER;
   }
 
-  void tick(LongPredicate isVisible, long nowNanos) {
+  void measureLatency(long nowNanos) {
     for (Lane lane : lanes.values()) {
-      lane.latency().tick(isVisible, nowNanos);
+      lane.latency().tick(writes::isVisible, nowNanos);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.quorate.core.queue;
+package io.quorate.core.flow;
 
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.LINK_TIMEOUT_NANOS;
@@ -18,6 +18,7 @@ import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.view.FaultTolerance;
@@ -264,7 +265,7 @@ final class OverloadTest {
     assertThat(other.outcomes).containsExactly(Outcome.CONFIRMED);
 
     run(10);
-    assertThat(timesOut.refusals).containsExactly(Throttle.STILL_BEHIND);
+    assertThat(timesOut.refusals).containsExactly(FlowControl.STILL_BEHIND);
     assertThat(confirmed(writes)).isEqualTo(11);
     assertThat(cluster.shows("bulk")).isFalse();
   }

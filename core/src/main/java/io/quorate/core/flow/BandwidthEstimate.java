@@ -1,4 +1,4 @@
-package io.quorate.core.replicate;
+package io.quorate.core.flow;
 
 import io.quorate.core.state.Backlog;
 

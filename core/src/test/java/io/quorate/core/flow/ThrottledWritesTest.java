@@ -1,16 +1,15 @@
-package io.quorate.core.queue;
+package io.quorate.core.flow;
 
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.put;
-import static io.quorate.core.write.WriteLane.LARGE_DEFAULT;
-import static io.quorate.core.write.WriteLane.LOCKS;
-import static io.quorate.core.write.WriteLane.SMALLER_QUORUM;
-import static io.quorate.core.write.WriteLane.SMALL_DEFAULT;
+import static io.quorate.core.flow.WriteLane.LARGE_DEFAULT;
+import static io.quorate.core.flow.WriteLane.LOCKS;
+import static io.quorate.core.flow.WriteLane.SMALLER_QUORUM;
+import static io.quorate.core.flow.WriteLane.SMALL_DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.TestRequests;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.write.WriteLane;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,24 +18,21 @@ import org.junit.jupiter.api.Test;
 
 final class ThrottledWritesTest {
 
-  private final ThrottledWrites throttled = new ThrottledWrites();
+  private final ThrottledWrites<Integer> throttled = new ThrottledWrites<>();
 
   private void add(int count, WriteLane lane, long bytes) {
     for (int i = 0; i < count; i++) {
-      var write =
-          new QueuedWrite(TestRequests.write(List.of(put("k")), null, 1, LATE, Waiter.NONE));
-      write.lane = lane;
-      write.chargedBytes = bytes;
-      throttled.add(write);
+      var request = TestRequests.write(List.of(put("k")), null, 1, LATE, Waiter.NONE);
+      throttled.add(new FlowControl.Place<>(i, request, lane, bytes, 0));
     }
   }
 
   private List<WriteLane> serve(int count) {
     List<WriteLane> served = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      QueuedWrite first = Objects.requireNonNull(throttled.first(0));
+      FlowControl.Place<Integer> first = Objects.requireNonNull(throttled.first(0));
       throttled.remove(first);
-      throttled.onServed(first);
+      throttled.onServed(first.lane, first.heapBytes);
       served.add(first.lane);
     }
     return served;

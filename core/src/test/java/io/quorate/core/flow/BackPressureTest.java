@@ -1,4 +1,4 @@
-package io.quorate.core.queue;
+package io.quorate.core.flow;
 
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.LINK_TIMEOUT_NANOS;
@@ -20,6 +20,7 @@ import io.quorate.core.kv.Waiter.Outcome;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.DiskSpeed;
+import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.EntityTags;
 import java.util.ArrayList;
@@ -182,7 +183,7 @@ final class BackPressureTest {
 
   @Test
   void writesInTheirInjectedDelayDoNotCount() {
-    leader.replicator().pace().setInjectedDelay(0, LINK_TIMEOUT_NANOS / 2);
+    cluster.leader.flow().setInjectedDelay(0, LINK_TIMEOUT_NANOS / 2);
     slowBothLinks();
     assertThat(confirmed(burst(20, 0, LARGE))).isEqualTo(20);
     cluster.run(LINK_TIMEOUT_NANOS * 3 / 4);

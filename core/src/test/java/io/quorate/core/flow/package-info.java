@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.flow;
+
+import org.jspecify.annotations.NullMarked;
