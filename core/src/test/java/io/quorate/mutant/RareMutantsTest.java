@@ -493,13 +493,13 @@ final class RareMutantsTest {
           Mutant.of(
               "empty nodes found a cluster before an existing one can contact them",
               "first-nodes-wiped.txt",
-              "PreVote.java",
+              "Eligibility.java",
               "peer.reachableNanos >= waitNanos",
               "true"),
           Mutant.of(
               "an empty candidate ignores the cluster that contacts it",
               "first-nodes-wiped.txt",
-              "PreVote.java",
+              "Eligibility.java",
               "conflict = electorate.foundingConflict(nowNanos)",
               "conflict = null"),
           Mutant.of(

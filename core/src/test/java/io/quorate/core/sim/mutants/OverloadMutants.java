@@ -32,7 +32,7 @@ public final class OverloadMutants {
         Mutant.of(
             "overload: a takeover gives the leader no time to find a restarted node",
             Invariant.LOAD_KEEPS_LEADER,
-            "PreVote.java",
+            "CandidateTiming.java",
             "return anyIsNew;",
             "return false;"),
         Mutant.of(
