@@ -434,7 +434,7 @@ final class RareMutantsTest {
               "a burst is not throttled",
               "flow.BackPressureTest#burstFollowsThePaceOfANarrowLink",
               "BackPressure.java",
-              "lane == WriteLane.LOCKS",
+              "lane.isForLocks()",
               "lane != null"),
           Mutant.of(
               "a burst waits for lost followers",
@@ -483,6 +483,18 @@ final class RareMutantsTest {
               "flow.OverloadTest#lateFollowerCatchesUpWhileSmallerQuorumsGoOn",
               "BackPressure.java",
               "able |= pace.withShareLeftMask(Quorums.SMALLER);",
+              ""),
+          Mutant.of(
+              "overload: all larger quorums wait in one lane",
+              "flow.SeveralQuorumsTest#otherQuorumsShareTheirPartOfTheQueueEqually",
+              "BackPressure.java",
+              "Math.min(request.writeQuorum(), impossible)",
+              "0"),
+          Mutant.of(
+              "overload: other quorums keep the memory of default writes",
+              "flow.SeveralQuorumsTest#defaultWritesEvictTheNewestWritesOfAnotherQuorum",
+              "ThrottledWrites.java",
+              "victim = newest;",
               ""),
           Mutant.of(
               "overload: one lane takes all turns",

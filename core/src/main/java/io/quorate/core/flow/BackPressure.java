@@ -8,9 +8,8 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.Backlog;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.write.WritePath;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Keeps the links of the default quorum short. Nothing overtakes a write once it is on a link, so
@@ -25,7 +24,8 @@ final class BackPressure {
   private final DefaultQuorum defaultQuorum;
   private final Followers followers;
   private final ReplicationPace pace;
-  private final Map<WriteLane, Lane> lanes = new EnumMap<>(WriteLane.class);
+  private final long linkTimeoutNanos;
+  private final Map<WriteLane, Lane> lanes = new LinkedHashMap<>();
 
   BackPressure(Leader leader, Backlog backlog) {
     LeaderLimits limits = leader.limits();
@@ -33,10 +33,7 @@ final class BackPressure {
     this.defaultQuorum = leader.defaultQuorum();
     this.followers = leader.followers();
     this.pace = new ReplicationPace(followers.all(), backlog, limits);
-    for (WriteLane lane : WriteLane.values()) {
-      var allowance = new Allowance(pace.allowanceBytes());
-      lanes.put(lane, new Lane(allowance, new LaneLatency(2 * limits.linkTimeoutNanos())));
-    }
+    this.linkTimeoutNanos = limits.linkTimeoutNanos();
   }
 
   ReplicationPace pace() {
@@ -53,14 +50,21 @@ final class BackPressure {
       return WriteLane.LOCKS;
     }
     if (defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())) {
-      return WriteLane.SMALLER_QUORUM;
+      return otherQuorum(WriteLane.Kind.SMALLER_QUORUM, request);
     }
     if (defaultQuorum.isLessThan(request.writeQuorum(), request.zones())) {
-      return WriteLane.LARGER_QUORUM;
+      return otherQuorum(WriteLane.Kind.LARGER_QUORUM, request);
     }
     return request.sizeBytes() <= WriteRequest.SMALL_BYTES
         ? WriteLane.SMALL_DEFAULT
         : WriteLane.LARGE_DEFAULT;
+  }
+
+  /** Impossible quorums share their lanes, so that requests cannot create any number of them. */
+  private WriteLane otherQuorum(WriteLane.Kind kind, WriteRequest request) {
+    int impossible = followers.size() + 2;
+    return new WriteLane(
+        kind, Math.min(request.writeQuorum(), impossible), Math.min(request.zones(), impossible));
   }
 
   /**
@@ -83,14 +87,14 @@ final class BackPressure {
    *     only what is set aside for its lane
    */
   boolean holds(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
-    if (lane == WriteLane.LOCKS) {
+    if (lane.isForLocks()) {
       return false;
     }
     long able = pace.holdingMask(stateOf(lane).allowance().exceededThrough());
     if (defaultQuorum.isMetBy(able)) {
       return false;
     }
-    if (lane == WriteLane.SMALLER_QUORUM) {
+    if (lane.hasSmallerQuorum()) {
       able |= pace.withShareLeftMask(Quorums.SMALLER);
       able |= hasTurn ? pace.withShortQueueMask(request.sizeBytes()) : 0;
       return !defaultQuorum.isMetBy(able) && isWorthWaiting(Followers.NO_TIMEOUT, nowNanos);
@@ -147,7 +151,7 @@ final class BackPressure {
   }
 
   private static Quorums shareOf(WriteLane lane) {
-    return lane == WriteLane.SMALLER_QUORUM ? Quorums.SMALLER : Quorums.LARGER;
+    return lane.hasSmallerQuorum() ? Quorums.SMALLER : Quorums.LARGER;
   }
 
   void measureLatency(long nowNanos) {
@@ -157,6 +161,11 @@ final class BackPressure {
   }
 
   private Lane stateOf(WriteLane lane) {
-    return Objects.requireNonNull(lanes.get(lane));
+    Lane state = lanes.get(lane);
+    if (state == null) {
+      state = new Lane(new Allowance(pace.allowanceBytes()), new LaneLatency(2 * linkTimeoutNanos));
+      lanes.put(lane, state);
+    }
+    return state;
   }
 }

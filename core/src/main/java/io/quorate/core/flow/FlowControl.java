@@ -34,6 +34,13 @@ public final class FlowControl<W> implements LeaderObserver {
           "the followers are behind, and this write would not wait for them; send it again later,"
               + " or with the default quorum");
 
+  /** For a write that has given up its space in a full queue. */
+  public static final Refusal EVICTED =
+      new Refusal(
+          Refusal.Kind.TOO_MANY_WAITING,
+          "the queue is full, and writes with this quorum took more than their share of it; send"
+              + " the write again later");
+
   /** A write's place among the throttled writes. */
   public static final class Place<W> {
     private final W write;
@@ -46,6 +53,8 @@ public final class FlowControl<W> implements LeaderObserver {
     @Nullable Place<W> earlierOfConnection;
 
     @Nullable Place<W> laterOfConnection;
+    @Nullable Place<W> olderInLane;
+    @Nullable Place<W> newerInLane;
 
     Place(W write, WriteRequest request, WriteLane lane, long heapBytes, long nowNanos) {
       this.write = write;
@@ -93,17 +102,16 @@ public final class FlowControl<W> implements LeaderObserver {
     if (throttled.includesConnection(request.waiter().connection())) {
       return true;
     }
-    if (lane != WriteLane.LOCKS && throttled.includesLane(lane)) {
+    if (!lane.isForLocks() && throttled.includesLane(lane)) {
       return !pressure().isRetry(request);
     }
-    return isHeldBack(request, lane, !throttled.anyAwaitsTurn(), nowNanos);
+    return isHeldBack(request, lane, !isTurnTaken(nowNanos), nowNanos);
   }
 
   /** Whether the request has a smaller quorum than the default, and would have to wait. */
   public boolean holdsSmallerQuorum(WriteRequest request, long nowNanos) {
     WriteLane lane = pressure().laneOf(request);
-    return lane == WriteLane.SMALLER_QUORUM
-        && isHeldBack(request, lane, !throttled.anyAwaitsTurn(), nowNanos);
+    return lane.hasSmallerQuorum() && isHeldBack(request, lane, !isTurnTaken(nowNanos), nowNanos);
   }
 
   /**
@@ -116,6 +124,21 @@ public final class FlowControl<W> implements LeaderObserver {
     }
     WriteLane lane = pressure().laneOf(request);
     return lane.takesTurns() && isHeldBack(request, lane, /* hasTurn= */ true, nowNanos);
+  }
+
+  /** Whether a lane waits for the links' spare capacity, and not only for further followers. */
+  private boolean isTurnTaken(long nowNanos) {
+    for (int turn = 0; ; turn++) {
+      Place<W> first = throttled.first(turn);
+      if (first == null) {
+        return false;
+      }
+      if (first.lane.takesTurns()
+          && (!awaitsOwnQuorum(first.request, first.lane, nowNanos)
+              || isHeldBack(first.request, first.lane, /* hasTurn= */ true, nowNanos))) {
+        return true;
+      }
+    }
   }
 
   private WriteLane laneOf(WriteRequest request, boolean urgent) {
@@ -144,6 +167,16 @@ public final class FlowControl<W> implements LeaderObserver {
             throttled.otherQuorums()
                 + " writes wait for followers that are behind, and fill the queue")
         : null;
+  }
+
+  /**
+   * The write to refuse with {@link #EVICTED}, so that this request finds space in a full queue;
+   * null if there is none. Otherwise writes that wait for a slow follower would keep out those that
+   * do not need it.
+   */
+  public @Nullable W victimFor(WriteRequest request, boolean urgent) {
+    Place<W> victim = throttled.victimFor(laneOf(request, urgent), request.sizeBytes());
+    return victim == null ? null : victim.write;
   }
 
   /** Makes a write wait in its lane. */

@@ -32,10 +32,7 @@ final class Shedding {
     // The latency may date from an earlier load, unless the write has spent its time in this one.
     boolean tooLate = leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos);
     boolean sheds =
-        tooLate
-            && write.lane != WriteLane.LOCKS
-            && spareNanos >= 0
-            && !pressure.isRetry(write.request);
+        tooLate && !write.lane.isForLocks() && spareNanos >= 0 && !pressure.isRetry(write.request);
     if (sheds) {
       sheddingUntilNanos = nowNanos + linkTimeoutNanos;
     }

@@ -1,36 +1,54 @@
 package io.quorate.core.flow;
 
 /**
- * The kinds of writes that wait separately for capacity, so that a flood of one kind does not keep
- * out the others; see docs/internals/flow-control.md.
+ * A class of writes that waits separately for capacity, so that a flood of one class does not keep
+ * out the others. Each quorum other than the default has a lane of its own.
+ *
+ * @param followers that quorum; 0 in the other lanes
+ * @param zones its zones; 0 in the other lanes
  */
-enum WriteLane {
-  /** Renewals and releases, which come first: a late renewal loses a lock. */
-  LOCKS,
+record WriteLane(Kind kind, int followers, int zones) {
 
-  /** Small writes with the default quorum. */
-  SMALL_DEFAULT,
+  enum Kind {
+    /** Renewals and releases, which come first: a late renewal loses a lock. */
+    LOCKS,
 
-  /** The other writes with the default quorum. */
-  LARGE_DEFAULT,
+    /** Small writes with the default quorum. */
+    SMALL_DEFAULT,
 
-  /** Writes that wait for more followers or zones than a default write. */
-  LARGER_QUORUM,
+    /** The other writes with the default quorum. */
+    LARGE_DEFAULT,
 
-  /** Writes that can be confirmed before a default write. They come last. */
-  SMALLER_QUORUM;
+    /** Writes that wait for more followers or zones than a default write. */
+    LARGER_QUORUM,
+
+    /** Writes that can be confirmed before a default write. They come last. */
+    SMALLER_QUORUM
+  }
+
+  static final WriteLane LOCKS = new WriteLane(Kind.LOCKS, 0, 0);
+  static final WriteLane SMALL_DEFAULT = new WriteLane(Kind.SMALL_DEFAULT, 0, 0);
+  static final WriteLane LARGE_DEFAULT = new WriteLane(Kind.LARGE_DEFAULT, 0, 0);
+
+  boolean isForLocks() {
+    return kind == Kind.LOCKS;
+  }
+
+  boolean hasSmallerQuorum() {
+    return kind == Kind.SMALLER_QUORUM;
+  }
 
   /** Whether the writes have another quorum than the default. */
   boolean hasOtherQuorum() {
-    return this == LARGER_QUORUM || this == SMALLER_QUORUM;
+    return kind == Kind.LARGER_QUORUM || kind == Kind.SMALLER_QUORUM;
   }
 
   boolean hasDefaultQuorum() {
-    return this == SMALL_DEFAULT || this == LARGE_DEFAULT;
+    return kind == Kind.SMALL_DEFAULT || kind == Kind.LARGE_DEFAULT;
   }
 
   /** Whether the lane takes turns with the others that wait for at least the default quorum. */
   boolean takesTurns() {
-    return this != LOCKS && this != SMALLER_QUORUM;
+    return !isForLocks() && !hasSmallerQuorum();
   }
 }

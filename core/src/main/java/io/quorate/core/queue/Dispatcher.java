@@ -17,6 +17,7 @@ import io.quorate.core.write.Proposal;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,7 +200,7 @@ final class Dispatcher {
       throttle(request, urgent, nowNanos);
     } else if (isBehindClaim(request, leader, nowNanos)) {
       var write = new QueuedWrite(request);
-      if (fits(write, queued.refusal(write))) {
+      if (fitsByEviction(write, urgent, () -> queued.refusal(write))) {
         enterLine(write, nowNanos);
       }
     } else if (logBusy || propose(request, leader, nowNanos) == Proposal.DEFERRED) {
@@ -209,9 +210,23 @@ final class Dispatcher {
 
   private void throttle(WriteRequest request, boolean urgent, long nowNanos) {
     var write = new QueuedWrite(request);
-    if (fits(write, flow.refusal(request, urgent)) && fits(write, queued.refusal(write))) {
+    if (fitsByEviction(write, urgent, () -> flow.refusal(request, urgent))
+        && fitsByEviction(write, urgent, () -> queued.refusal(write))) {
       queued.throttle(write, urgent, nowNanos);
     }
+  }
+
+  /** As {@link #fits}, after the throttled writes that must yield to this one have left. */
+  private boolean fitsByEviction(
+      QueuedWrite write, boolean urgent, Supplier<@Nullable Refusal> limit) {
+    for (Refusal full = limit.get(); full != null; full = limit.get()) {
+      QueuedWrite victim = flow.victimFor(write.request, urgent);
+      if (victim == null) {
+        return fits(write, full);
+      }
+      queued.refuse(victim, FlowControl.EVICTED);
+    }
+    return true;
   }
 
   /** Refuses a new write if the queue is full. */

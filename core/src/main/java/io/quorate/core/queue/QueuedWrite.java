@@ -24,7 +24,7 @@ public sealed class QueuedWrite permits WaitingWrite {
           .thenComparingLong(write -> write.arrival);
 
   /** This object and its places in the queue's indexes. */
-  private static final long BYTES = 370;
+  private static final long BYTES = 410;
 
   /** A line and its places in the indexes of {@link WaitLines}. Each write may have its own. */
   private static final long LINE_BYTES = 400;

@@ -4,7 +4,6 @@ import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.put;
 import static io.quorate.core.flow.WriteLane.LARGE_DEFAULT;
 import static io.quorate.core.flow.WriteLane.LOCKS;
-import static io.quorate.core.flow.WriteLane.SMALLER_QUORUM;
 import static io.quorate.core.flow.WriteLane.SMALL_DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class ThrottledWritesTest {
+
+  private static final WriteLane SMALLER_QUORUM =
+      new WriteLane(WriteLane.Kind.SMALLER_QUORUM, 1, 1);
+  private static final WriteLane NO_QUORUM = new WriteLane(WriteLane.Kind.SMALLER_QUORUM, 0, 1);
 
   private final ThrottledWrites<Integer> throttled = new ThrottledWrites<>();
 
@@ -45,6 +48,14 @@ final class ThrottledWritesTest {
     add(1, LOCKS, 100);
     assertThat(serve(3)).containsExactly(LOCKS, LARGE_DEFAULT, SMALLER_QUORUM);
     assertThat(throttled.isEmpty()).isTrue();
+  }
+
+  @Test
+  void smallerQuorumsTakeTurnsWithEachOther() {
+    add(100, NO_QUORUM, 1_000);
+    serve(50);
+    add(100, SMALLER_QUORUM, 1_000);
+    assertThat(Collections.frequency(serve(40), SMALLER_QUORUM)).isBetween(19, 21);
   }
 
   @Test

@@ -39,8 +39,8 @@ public final class OverloadMutants {
             "overload: default writes queue on the links",
             Invariant.LOAD_KEEPS_LOCK,
             "BackPressure.java",
-            "lane == WriteLane.LOCKS",
-            "lane != WriteLane.SMALLER_QUORUM"),
+            "lane.isForLocks()",
+            "!lane.hasSmallerQuorum()"),
         Mutant.of(
             "overload: renewals do not overtake",
             Invariant.LOAD_KEEPS_LOCK,
@@ -76,7 +76,7 @@ public final class OverloadMutants {
             Invariant.LOAD_IS_SERVED,
             "BackPressure.java",
             "if (!lane.hasOtherQuorum())",
-            "if (lane != WriteLane.LARGER_QUORUM)"),
+            "if (lane.kind() != WriteLane.Kind.LARGER_QUORUM)"),
         Mutant.of(
             "overload: writes that a heartbeat reports earn no share",
             Invariant.LOAD_IS_SERVED,
