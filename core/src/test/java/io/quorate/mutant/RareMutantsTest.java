@@ -446,7 +446,7 @@ final class RareMutantsTest {
               "a wide link takes no more than a narrow one",
               "flow.BackPressureTest#wideLinkTakesMoreWithEachRoundTrip",
               "ReplicationPace.java",
-              "bytes <= Math.max(recentBytes, estimatedBytes)",
+              "bytes <= capacityBytes",
               "bytes <= 0"),
           Mutant.of(
               "a lost disk takes back the commit of a membership",
@@ -496,6 +496,18 @@ final class RareMutantsTest {
               "ThrottledWrites.java",
               "victim = newest;",
               ""),
+          Mutant.of(
+              "overload: idle time forgets what a link has carried",
+              "flow.IdleLinkTest#burstThatTheLinkHasCarriedLeavesAtOnce",
+              "ReplicationPace.java",
+              "window.proven.bytes()",
+              "0"),
+          Mutant.of(
+              "overload: a link that has become narrow keeps its proof",
+              "flow.IdleLinkTest#linkThatHasBecomeNarrowGetsOneBurst",
+              "ProvenCapacity.java",
+              "bytes = 0; lateUntilNanos =",
+              "lateUntilNanos ="),
           Mutant.of(
               "overload: one lane takes all turns",
               "flow.ThrottledWritesTest#lanesGetEqualBytesAndSaveUpNoTurns",

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * <p>So a narrow link queues for about that part, while a distant but wide one takes more with each
  * round trip. The measure is in bytes, because a client can queue minutes of traffic before the
- * first of its writes is late.
+ * first of its writes is late. After idle time, a link keeps its {@link ProvenCapacity}.
  *
  * <p>Each mask has only voters that are not {@linkplain Verdict#LOST lost}: bit f is follower f.
  */
@@ -41,11 +41,18 @@ final class ReplicationPace {
   /** The versions that a follower has acknowledged. Those before a period no longer count. */
   private static final class Window {
     final VersionAges acknowledged = new VersionAges();
+    final ProvenCapacity proven = new ProvenCapacity();
     long periodNanos;
 
-    void tick(long base, long newPeriodNanos, long nowNanos) {
+    void restart(Backlog backlog, long base) {
+      acknowledged.restartAt(base);
+      proven.restartAt(backlog.last());
+    }
+
+    void tick(Backlog backlog, long base, long newPeriodNanos, long nowNanos) {
       periodNanos = newPeriodNanos;
       acknowledged.tick(base, periodNanos, nowNanos);
+      proven.tick(backlog, base, periodNanos, nowNanos);
     }
   }
 
@@ -131,8 +138,8 @@ final class ReplicationPace {
       long base = follower.base();
       if (link.session != follower.session()) {
         // What a follower already had, or gets in a snapshot, says nothing about its pace.
-        link.full.acknowledged.restartAt(base);
-        link.brief.acknowledged.restartAt(base);
+        link.full.restart(backlog, base);
+        link.brief.restart(backlog, base);
         link.bandwidth.restart();
         link.waitingSinceNanos = nowNanos;
         link.session = follower.isProbing() ? NO_SESSION : follower.session();
@@ -142,8 +149,9 @@ final class ReplicationPace {
           Math.max(
               link.roundTripNanos + link.injectedDelayNanos,
               Math.min(link.disk.nanos(), linkTimeoutNanos));
-      link.full.tick(base, 2 * distanceNanos + linkTimeoutNanos / QUEUE_DIVISOR, nowNanos);
-      link.brief.tick(base, 2 * distanceNanos + linkTimeoutNanos / SHORT_QUEUE_DIVISOR, nowNanos);
+      link.full.tick(backlog, base, 2 * distanceNanos + linkTimeoutNanos / QUEUE_DIVISOR, nowNanos);
+      link.brief.tick(
+          backlog, base, 2 * distanceNanos + linkTimeoutNanos / SHORT_QUEUE_DIVISOR, nowNanos);
       link.delayed.tick(backlog.last(), link.injectedDelayNanos, nowNanos);
       measureGap(link, base, nowNanos);
       link.bandwidth.tick(
@@ -245,7 +253,8 @@ final class ReplicationPace {
     double inPeriod = (double) window.periodNanos / (window.periodNanos + link.gapNanos);
     long recentBytes =
         (long) (inPeriod * backlog.bytesBetween(window.acknowledged.oldThrough(), base));
+    long capacityBytes = Math.max(recentBytes, Math.max(estimatedBytes, window.proven.bytes()));
     return link.session == follower.session()
-        && backlog.bytesBetween(base, sent) + bytes <= Math.max(recentBytes, estimatedBytes);
+        && backlog.bytesBetween(base, sent) + bytes <= capacityBytes;
   }
 }

@@ -174,14 +174,6 @@ final class BackPressureTest {
   }
 
   @Test
-  void earlierSpeedOfALinkIsForgotten() {
-    burst(50, 0, LARGE);
-    cluster.run(LINK_TIMEOUT_NANOS / 2);
-    slowBothLinks();
-    assertThat(confirmed(burst(20, 0, LARGE))).isOne();
-  }
-
-  @Test
   void writesInTheirInjectedDelayDoNotCount() {
     cluster.leader.flow().setInjectedDelay(0, LINK_TIMEOUT_NANOS / 2);
     slowBothLinks();
