@@ -75,6 +75,9 @@ public final class FlowControl<W> implements LeaderObserver {
   private final ThrottledWrites<W> throttled = new ThrottledWrites<>();
   private final Shedding shedding;
 
+  /** What smaller quorums get of the bytes that leave the queue. */
+  private final PaceShare logShare = new PaceShare(/* allowanceBytes= */ 0);
+
   /** Null unless this node leads. */
   private @Nullable BackPressure pressure;
 
@@ -200,6 +203,10 @@ public final class FlowControl<W> implements LeaderObserver {
    */
   public @Nullable Place<W> next(
       Predicate<WriteRequest> awaitsLeader, boolean accepting, long nowNanos) {
+    Place<W> owed = accepting ? smallerQuorumWithShare(awaitsLeader, nowNanos) : null;
+    if (owed != null) {
+      return owed;
+    }
     boolean hasTurn = true;
     for (int turn = 0; ; turn++) {
       Place<W> first = throttled.first(turn);
@@ -221,6 +228,27 @@ public final class FlowControl<W> implements LeaderObserver {
     }
   }
 
+  /**
+   * The write with a smaller quorum that goes ahead of its turn; null if there is none. While the
+   * log takes less than the links, the lanes before it would otherwise never leave it anything.
+   */
+  private @Nullable Place<W> smallerQuorumWithShare(
+      Predicate<WriteRequest> awaitsLeader, long nowNanos) {
+    for (int turn = 0; logShare.isLeft(); turn++) {
+      Place<W> first = throttled.first(turn);
+      if (first == null || first.lane.isForLocks()) {
+        return null;
+      }
+      if (first.lane.hasSmallerQuorum()
+          && !awaitsLeader.test(first.request)
+          && !isHeldBack(first.request, first.lane, /* hasTurn= */ false, nowNanos)
+          && !awaitsOwnQuorum(first.request, first.lane, nowNanos)) {
+        return first;
+      }
+    }
+    return null;
+  }
+
   /** Whether to refuse the {@link #next} write with {@link #STILL_BEHIND}; see {@link Shedding}. */
   public boolean sheds(Place<W> write, long nowNanos) {
     return shedding.sheds(write, throttled.newestDeadlineNanos(write), pressure(), nowNanos);
@@ -229,6 +257,11 @@ public final class FlowControl<W> implements LeaderObserver {
   /** The {@link #next} write has gone on with this much heap, which uses up its lane's turn. */
   public void onServed(Place<W> write, long heapBytes) {
     throttled.onServed(write.lane, heapBytes);
+    if (write.lane.hasSmallerQuorum()) {
+      logShare.charge(heapBytes);
+    } else {
+      logShare.onDelivered(heapBytes);
+    }
   }
 
   /** The leader has appended the request as all the versions after this one. */

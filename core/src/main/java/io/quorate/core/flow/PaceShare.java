@@ -1,6 +1,6 @@
 package io.quorate.core.flow;
 
-/** The part of one follower's pace that a kind of write gets while the follower's link is full. */
+/** The part of a pace that a kind of write gets while a follower's link, or the log, is full. */
 final class PaceShare {
 
   /** The share is this part of what the follower takes. The rest lets the follower catch up. */
