@@ -20,6 +20,7 @@ import io.quorate.core.sim.checks.phases.Liveness;
 import io.quorate.core.sim.checks.phases.Outage;
 import io.quorate.core.sim.checks.phases.Overload;
 import io.quorate.core.sim.checks.phases.SlowParts;
+import io.quorate.core.sim.clients.CallAttempts;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.sim.clients.Clients;
 import io.quorate.core.sim.clients.WaitWorkload;
@@ -93,7 +94,7 @@ final class Simulation {
     if (world.load == null) {
       new Simulation(world).runWithFaults();
     } else {
-      new Overload(world, world.load).run();
+      new Overload(world, world.load, CallAttempts.AfterQueueTimeout.KEEPS_ITS_PLACE).run();
     }
     return world.timeline.eventsRun();
   }

@@ -1,13 +1,18 @@
 package io.quorate.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.sim.checks.InvariantViolation;
+import io.quorate.core.sim.checks.phases.Overload;
+import io.quorate.core.sim.clients.CallAttempts.AfterQueueTimeout;
 import io.quorate.core.sim.mutants.DamageMutants;
 import io.quorate.core.sim.mutants.OverloadMutants;
 import io.quorate.core.sim.mutants.RuleMutants;
 import io.quorate.core.sim.world.EventCounts;
 import io.quorate.core.sim.world.Scenario;
 import io.quorate.core.sim.world.SimEvent;
+import io.quorate.core.sim.world.SimWorld;
 import io.quorate.mutant.MutantSuite;
 import io.quorate.mutant.PinnedSeeds;
 import io.quorate.mutant.SeedVariants;
@@ -15,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +47,7 @@ final class SimulationTest {
 
   /** Overloaded seeds with a rare plan, such as very slow disks or an ill-timed restart. */
   private static final List<Long> HARD_OVERLOAD_SEEDS =
-      List.of(193L, 200L, 388L, 609L, 640L, 955L, 1668L, 2102L, 3636L);
+      List.of(164L, 193L, 200L, 388L, 609L, 640L, 955L, 1668L, 2102L, 3636L);
 
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
@@ -90,6 +96,22 @@ final class SimulationTest {
           .as("never happened")
           .doesNotContainAnyElementsOf(SimEvent.OF_OVERLOAD);
     }
+  }
+
+  @Test
+  void clientThatRejoinsTheQueueIsCaught() {
+    assertThatThrownBy(
+            () ->
+                LongStream.rangeClosed(1, MAX_SEARCHED_SEEDS)
+                    .forEach(SimulationTest::runWithClientThatRejoins))
+        .isInstanceOf(InvariantViolation.class)
+        .hasMessageContaining("a call has failed");
+  }
+
+  private static void runWithClientThatRejoins(long seed) {
+    var world = new SimWorld(seed, Scenario.OVERLOAD, new EventCounts(), false);
+    new Overload(world, Objects.requireNonNull(world.load), AfterQueueTimeout.REJOINS_THE_QUEUE)
+        .run();
   }
 
   @Test

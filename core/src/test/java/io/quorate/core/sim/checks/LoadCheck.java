@@ -4,6 +4,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
+import io.quorate.core.sim.clients.CallAttempts;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.sim.clients.LoadClients;
 import io.quorate.core.sim.clients.LoadClients.Sender;
@@ -73,6 +74,11 @@ public final class LoadCheck implements Observer {
   private long caughtUpNanos;
 
   private long confirmedBulkBytes;
+
+  /**
+   * Whether an attempt of the current call has met a limit, a node that was down, or a long queue.
+   */
+  private boolean callMayFail;
 
   public LoadCheck(SimWorld world, LoadPlan plan, Ledger ledger) {
     this.world = world;
@@ -155,6 +161,30 @@ public final class LoadCheck implements Observer {
     long timeoutNanos = request.deadlineNanos - request.node.nowNanos();
     long aheadBytes = lackedBytes() + queuedBytes() + sizeBytes(request);
     waiting.put(request, new Arrival(timeoutNanos, aheadBytes));
+    if (Sender.of(request, world) == Sender.CALLER) {
+      callMayFail |= !isTimely(Sender.CALLER, aheadBytes, CallAttempts.CALL_TIMEOUT_NANOS);
+    }
+  }
+
+  /** However a client splits its timeout, a call must fail no sooner than a single request. */
+  public void onCallEnded(boolean confirmed) {
+    if (!confirmed && !callMayFail) {
+      throw new InvariantViolation(
+          Invariant.LOAD_FAILS_NO_TIMELY_WRITE,
+          "a call has failed, although each attempt had less than half of its timeout ahead");
+    }
+    callMayFail = false;
+  }
+
+  /** Whether a write with so many bytes ahead must be confirmed within this timeout. */
+  private boolean isTimely(Sender sender, long aheadBytes, long timeoutNanos) {
+    boolean hasShare =
+        switch (sender) {
+          case BULK_WRITER, CALLER -> plan.hasSmallerQuorum();
+          case LOCK_HOLDER, BYSTANDER, OTHER_BYSTANDER -> false;
+        };
+    long neededNanos = capacity.nanosFor(aheadBytes) * (hasShare ? SHARE_DIVISOR : 1);
+    return MARGIN * neededNanos + LATENCY_NANOS < timeoutNanos;
   }
 
   /** The size of the requests that have neither a response nor, for all they know, a version. */
@@ -188,6 +218,7 @@ public final class LoadCheck implements Observer {
   public void onRefused(ClientRequest request, Refusal refusal) {
     if (refusal.kind() == Refusal.Kind.TOO_MANY_WAITING && !isProtected(request) && isAtLimit()) {
       world.events.record(SimEvent.REFUSED_AT_LIMIT_UNDER_LOAD);
+      callMayFail |= Sender.of(request, world) == Sender.CALLER;
     } else {
       checkFailure(request, "is refused: " + refusal.reason());
     }
@@ -199,8 +230,9 @@ public final class LoadCheck implements Observer {
     return request.sentNanos >= caughtUpNanos
         && switch (Sender.of(request, world)) {
           case LOCK_HOLDER -> true;
-          case BYSTANDER -> plan.hasSmallerQuorum() || plan.hasShortTimeout();
-          case BULK_WRITER -> false;
+          case BYSTANDER, OTHER_BYSTANDER ->
+              !plan.quorum().equals(plan.usualQuorum()) || plan.hasShortTimeout();
+          case BULK_WRITER, CALLER -> false;
         };
   }
 
@@ -220,11 +252,12 @@ public final class LoadCheck implements Observer {
   }
 
   private void checkFailure(ClientRequest request, String failure) {
+    Sender sender = Sender.of(request, world);
     if (request.sentNanos < allUpNanos) {
+      callMayFail |= sender == Sender.CALLER;
       return;
     }
     Arrival arrival = Objects.requireNonNull(waiting.get(request));
-    Sender sender = Sender.of(request, world);
     String description =
         String.format(
             Locale.ROOT,
@@ -236,9 +269,7 @@ public final class LoadCheck implements Observer {
             (nowNanos() - request.sentNanos) / Plan.MILLI,
             failure);
     world.trace(() -> description);
-    boolean hasShare = sender == Sender.BULK_WRITER && plan.hasSmallerQuorum();
-    long neededNanos = capacity.nanosFor(arrival.aheadBytes()) * (hasShare ? SHARE_DIVISOR : 1);
-    if (MARGIN * neededNanos + LATENCY_NANOS < arrival.timeoutNanos()) {
+    if (isTimely(sender, arrival.aheadBytes(), arrival.timeoutNanos())) {
       throw new InvariantViolation(Invariant.LOAD_FAILS_NO_TIMELY_WRITE, description);
     } else if (isProtected(request)) {
       throw new InvariantViolation(

@@ -19,13 +19,14 @@ import io.quorate.core.store.EntityTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The clients of an overloaded cluster: bulk writers, readers of large values, the holder of a
- * lock, and a bystander that sends one small default write at a time.
+ * lock, two bystanders that send one small write at a time, and a caller that uses a client
+ * library.
  */
 public final class LoadClients implements Observer {
 
@@ -33,28 +34,49 @@ public final class LoadClients implements Observer {
   public enum Sender {
     BULK_WRITER,
     LOCK_HOLDER,
-    BYSTANDER;
+
+    /** Has the default quorum. */
+    BYSTANDER,
+
+    /** Has a quorum other than that of the bulk writers. */
+    OTHER_BYSTANDER,
+
+    /** Has the quorum of the bulk writers, and waits among them. See {@link CallAttempts}. */
+    CALLER;
 
     public static Sender of(ClientRequest request, SimWorld world) {
       return switch (world.oracle.keys.indexOf(request.changes.get(0).key())) {
         case LOCK -> LOCK_HOLDER;
         case BYSTANDERS_KEY -> BYSTANDER;
+        case OTHER_BYSTANDERS_KEY -> OTHER_BYSTANDER;
+        case CALLERS_KEY -> CALLER;
         default -> BULK_WRITER;
       };
     }
   }
 
+  /** Learns how each call ends. Only one is in progress at a time. */
+  public interface CallListener {
+    void onCallEnded(boolean confirmed);
+  }
+
   // The keys. The bulk writers have all the others.
   public static final int LOCK = 0;
   private static final int BYSTANDERS_KEY = 1;
-  private static final int FIRST_BULK_KEY = 2;
+  private static final int OTHER_BYSTANDERS_KEY = 2;
+  private static final int CALLERS_KEY = 3;
+  private static final int FIRST_BULK_KEY = 4;
 
   /** 20 s with default settings. */
   private static final long LOCK_TTL_MILLIS = 10 * Plan.LINK_TIMEOUT_NANOS / Plan.MILLI;
 
-  /** The pause of the lock's holder and of the bystander after each response. */
+  /** The pause of the light clients after each write. */
   private static final long PAUSE_NANOS = Plan.LINK_TIMEOUT_NANOS / 2;
 
+  /** The pause between two attempts of a call: 20 ms with default settings. */
+  private static final long RETRY_PAUSE_NANOS = Plan.LINK_TIMEOUT_NANOS / 100;
+
+  private static final int CALL_BYTES = (int) WriteRequest.SMALL_BYTES + 1;
   private static final int READ_BYTES = 1 << 20;
 
   private final SimWorld world;
@@ -66,25 +88,81 @@ public final class LoadClients implements Observer {
   /** The failed bulk writes that their clients will send again, oldest first. */
   private final ArrayDeque<ClientRequest> failed = new ArrayDeque<>();
 
+  private final LoadPlan.Quorum otherQuorum;
+  private final CallAttempts.AfterQueueTimeout rule;
+  private final CallListener callListener;
+
+  /** The attempts of the caller's latest call. */
+  private @Nullable CallAttempts attempts;
+
   private int waitingBulkWrites;
   private long values;
   private boolean loadEnded;
 
-  public LoadClients(SimWorld world, LoadPlan plan, SimNode leader) {
+  public LoadClients(
+      SimWorld world,
+      LoadPlan plan,
+      SimNode leader,
+      CallAttempts.AfterQueueTimeout rule,
+      CallListener callListener) {
+    this.rule = rule;
+    this.callListener = callListener;
     this.world = world;
     this.plan = plan;
     this.clients = new Clients(world);
     this.leader = leader;
     this.random = world.randomFor("load");
+    this.otherQuorum = plan.drawOtherQuorum(random);
     clients.stop();
     world.transactionClients.runsApplications = false; // these clients write any key
     world.addObserver(this);
   }
 
-  /** Takes the lock, and starts the bystander. Both go on until the run ends. */
+  /** Takes the lock, and starts the bystanders and the caller. All go on until the run ends. */
   public void startLightClients() {
     sendDefault(put(LOCK, Long.BYTES, LOCK_TTL_MILLIS));
     sendDefault(bystandersWrite());
+    sendWithOtherQuorum();
+    beginCall();
+  }
+
+  private void sendWithOtherQuorum() {
+    send(
+        put(OTHER_BYSTANDERS_KEY, Long.BYTES, 0),
+        null,
+        otherQuorum,
+        LoadPlan.DEFAULT_TIMEOUT_NANOS);
+  }
+
+  private void beginCall() {
+    attempts = new CallAttempts(rule, world.timeline.nowNanos());
+    Change change = put(CALLERS_KEY, CALL_BYTES, 0);
+    attempt(change, TestRequests.idempotency("c" + values, new Receipt.Fingerprint(values, 0)));
+  }
+
+  private void attempt(Change change, WriteRequest.@Nullable Idempotency idempotency) {
+    CallAttempts call = Objects.requireNonNull(attempts);
+    long nowNanos = world.timeline.nowNanos();
+    if (call.isOver(nowNanos)) {
+      endCall(/* confirmed= */ false);
+    } else {
+      send(change, idempotency, plan.quorum(), call.begin(nowNanos));
+    }
+  }
+
+  private void onAttemptEnded(ClientRequest request, boolean queueTimeout) {
+    if (request.outcome == Waiter.Outcome.CONFIRMED) {
+      endCall(/* confirmed= */ true);
+      return;
+    }
+    Objects.requireNonNull(attempts).onFailed(queueTimeout, world.timeline.nowNanos());
+    world.timeline.after(
+        RETRY_PAUSE_NANOS, () -> attempt(request.changes.get(0), request.idempotency));
+  }
+
+  private void endCall(boolean confirmed) {
+    callListener.onCallEnded(confirmed);
+    afterPause(this::beginCall);
   }
 
   public void startBulkWriters() {
@@ -170,22 +248,27 @@ public final class LoadClients implements Observer {
 
   @Override
   public void onCompleted(ClientRequest request, WriteResult result) {
-    respond(request);
+    respond(request, /* queueTimeout= */ false);
   }
 
   @Override
   public void onRefused(ClientRequest request, Refusal refusal) {
-    respond(request);
+    respond(request, refusal.kind() == Refusal.Kind.QUEUE_TIMEOUT);
   }
 
-  private void respond(ClientRequest request) {
-    leader.uplink().newFlow().send(LoadPlan.RESPONSE_BYTES, () -> onResponse(request));
+  private void respond(ClientRequest request, boolean queueTimeout) {
+    leader
+        .uplink()
+        .newFlow()
+        .send(LoadPlan.RESPONSE_BYTES, () -> onResponse(request, queueTimeout));
   }
 
-  private void onResponse(ClientRequest request) {
+  private void onResponse(ClientRequest request, boolean queueTimeout) {
     switch (Sender.of(request, world)) {
-      case LOCK_HOLDER -> sendAfterPause(this::renewal);
-      case BYSTANDER -> sendAfterPause(this::bystandersWrite);
+      case LOCK_HOLDER -> afterPause(() -> sendDefault(renewal()));
+      case BYSTANDER -> afterPause(() -> sendDefault(bystandersWrite()));
+      case OTHER_BYSTANDER -> afterPause(this::sendWithOtherQuorum);
+      case CALLER -> onAttemptEnded(request, queueTimeout);
       case BULK_WRITER -> {
         waitingBulkWrites--;
         if (plan.retries() && request.outcome != Waiter.Outcome.CONFIRMED) {
@@ -195,8 +278,8 @@ public final class LoadClients implements Observer {
     }
   }
 
-  private void sendAfterPause(Supplier<Change> next) {
+  private void afterPause(Runnable next) {
     clients.forgetEndedRequests();
-    world.timeline.after(PAUSE_NANOS, () -> sendDefault(next.get()));
+    world.timeline.after(PAUSE_NANOS, next);
   }
 }

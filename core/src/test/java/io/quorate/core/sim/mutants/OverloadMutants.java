@@ -48,6 +48,18 @@ public final class OverloadMutants {
             "return WriteLane.LOCKS;",
             "return WriteLane.LARGE_DEFAULT;"),
         Mutant.of(
+            "overload: all other quorums wait in one lane",
+            Invariant.DEFAULT_WRITES_FIRST,
+            "BackPressure.java",
+            "Math.min(request.writeQuorum(), impossible)",
+            "0"),
+        Mutant.of(
+            "overload: smaller quorums get nothing of a busy log",
+            Invariant.DEFAULT_WRITES_FIRST,
+            "FlowControl.java",
+            "logShare.onDelivered(heapBytes);",
+            ""),
+        Mutant.of(
             "overload: smaller quorums get no share",
             Invariant.LOAD_IS_SERVED,
             "BackPressure.java",

@@ -138,6 +138,12 @@ public record LoadPlan(
     return new Quorum(defaultQuorum, zones == Zones.NONE ? 1 : 2);
   }
 
+  /** Any quorum but that of the bulk writers. */
+  public Quorum drawOtherQuorum(SplittableRandom random) {
+    int other = (quorum.followers() + random.nextInt(1, followers + 1)) % (followers + 1);
+    return new Quorum(other, other == 0 ? 1 : usualQuorum().zones());
+  }
+
   /** Whether the bulk writers wait for less than a default write does. */
   public boolean hasSmallerQuorum() {
     return quorum.followers() < defaultQuorum || quorum.zones() < usualQuorum().zones();

@@ -4,6 +4,7 @@ import io.quorate.core.sim.checks.InvariantViolation;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.checks.Ledger;
 import io.quorate.core.sim.checks.LoadCheck;
+import io.quorate.core.sim.clients.CallAttempts;
 import io.quorate.core.sim.clients.LoadClients;
 import io.quorate.core.sim.world.LoadPlan;
 import io.quorate.core.sim.world.Plan;
@@ -43,7 +44,7 @@ public final class Overload {
   private final LoadClients clients;
 
   /** Waits for the cluster's first leader. */
-  public Overload(SimWorld world, LoadPlan plan) {
+  public Overload(SimWorld world, LoadPlan plan, CallAttempts.AfterQueueTimeout rule) {
     this.world = world;
     this.plan = plan;
     world.network.heal();
@@ -53,7 +54,7 @@ public final class Overload {
     Ledger ledger = Objects.requireNonNull(world.oracle.ledgerOf(leader));
     this.check = new LoadCheck(world, plan, ledger);
     world.addObserver(check);
-    this.clients = new LoadClients(world, plan, leader);
+    this.clients = new LoadClients(world, plan, leader, rule, check::onCallEnded);
   }
 
   public void run() {
