@@ -21,5 +21,8 @@ if "%QUORATE_PROFILE%"=="node" set "QUORATE_COMMON="
 if "%QUORATE_PROFILE%"=="node" for %%v in (%MAX_VALUE_BYTES%) do if %%v gtr 1048576 (
   set | findstr /r "JAVA.*_OPTIONS=.*+Use[A-Za-z1]*GC\>" >nul || set "QUORATE_COMMON=-XX:+UseSerialGC"
 )
-"%QUORATE_JAVA%" %QUORATE_COMMON% "@%QUORATE_LIB%\output.options" "@%QUORATE_OPTIONS%" -jar "%QUORATE_LIB%\quorate.jar" %*
+rem Java refuses a minimum above the user's maximum.
+set "QUORATE_LAST="
+set | findstr /r "JAVA.*_OPTIONS=.*MaxHeapFreeRatio" >nul && set "QUORATE_LAST=-XX:MinHeapFreeRatio=0"
+"%QUORATE_JAVA%" %QUORATE_COMMON% "@%QUORATE_LIB%\output.options" "@%QUORATE_OPTIONS%" %QUORATE_LAST% -jar "%QUORATE_LIB%\quorate.jar" %*
 exit /b %ERRORLEVEL%

@@ -44,6 +44,17 @@ final class JavaOptionsTest {
             "-XX:+UnlockExperimentalVMOptions", "-XX:G1ExpandByPercentOfAvailable=1");
   }
 
+  /** Java 27 renames the threshold, and would warn of the old name at every start. */
+  @Test
+  void markingThresholdHasBothNamesAndNoWarning() throws IOException {
+    assertThat(options())
+        .containsSequence(
+            "-XX:G1IHOP=70",
+            "-XX:-PrintWarnings",
+            "-XX:InitiatingHeapOccupancyPercent=70",
+            "-XX:+PrintWarnings");
+  }
+
   /** This lets every program that starts nodes read the file as the java command does. */
   @Test
   void everyLineIsACommentOrOneOptionWithoutQuotes() throws IOException {

@@ -43,10 +43,19 @@ final class JvmOptionsIT {
     }
   }
 
+  /** Java here takes every machine for a server, and so selects G1 by itself, as Java 27 does. */
   @ParameterizedTest
   @CsvSource({
-    "node, MAX_VALUE_BYTES=1048576 JDK_JAVA_OPTIONS=-Xmx1g, +UseG1GC",
-    "node, MAX_VALUE_BYTES=many, +UseG1GC",
+    "node, MAX_VALUE_BYTES=1048576 JDK_JAVA_OPTIONS=\"@large -Xmx1g\", +UseG1GC",
+    "node, MAX_VALUE_BYTES=many JDK_JAVA_OPTIONS=@large, +UseG1GC",
+    "node, JDK_JAVA_OPTIONS=\"@large -XX:MaxRAM=1700m\", +UseSerialGC",
+    "node, JDK_JAVA_OPTIONS=\"@large -XX:ActiveProcessorCount=1\", +UseSerialGC",
+    "node, JAVA_TOOL_OPTIONS=\"-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30\", MinHeapFreeRatio=10",
+    "sweep, JAVA_TOOL_OPTIONS=\"-Xminf0.1 -Xmaxf0.3\", MinHeapFreeRatio=10",
+    "node, JDK_JAVA_OPTIONS=\"@parallel -XX:InitialTenuringThreshold=5\", InitialTenuringThreshold=5",
+    "node, JDK_JAVA_OPTIONS=\"@large -XX:MaxGCPauseMillis=20 -XX:GCPauseIntervalMillis=40\", MaxGCPauseMillis=20",
+    "node, _JAVA_OPTIONS=-XX:MinHeapSize=128m, MinHeapSize=134217728",
+    "node, _JAVA_OPTIONS=-XX:InitialHeapSize=32m, InitialHeapSize=33554432",
     "node, MAX_VALUE_BYTES=1048577, +UseSerialGC",
     "node, JAVA_TOOL_OPTIONS=-Xmx524288K, +UseSerialGC",
     "node, JAVA_TOOL_OPTIONS=-Xmx2g _JAVA_OPTIONS=-XX:MaxHeapSize=50000000, +UseSerialGC",
@@ -60,6 +69,7 @@ final class JvmOptionsIT {
     String script =
         """
         echo -XX:+UseParallelGC >parallel
+        echo -XX:ActiveProcessorCount=2 -XX:MaxRAM=1792m >large
         echo -XX:+AlwaysActAsServerClassMachine -XX:+PrintCommandLineFlags --dry-run >>"$LIB/output.options"
         """;
     assertThat(quorate.output(script + variables + " quorate " + command + " -h >out"))
