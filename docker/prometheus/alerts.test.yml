@@ -8,8 +8,8 @@ tests:
       - {series: 'quorate_serving{instance="a"}', values: "1x3 0x20"}
       - {series: 'quorate_serving{instance="b"}', values: "0x23"}
     alert_rule_test:
-      - {eval_time: 15s, alertname: LeaderMissing, exp_alerts: []}
-      - eval_time: 60s
+      - {eval_time: 90s, alertname: LeaderMissing, exp_alerts: []}
+      - eval_time: 95s
         alertname: LeaderMissing
         exp_alerts:
           - exp_labels: {severity: critical}
@@ -17,6 +17,21 @@ tests:
               runbook: "docs/operate/monitoring.md#leadermissing"
               summary: no node accepts writes
               description: "Start or reconnect the missing nodes. With FAILOVER=manual, promote one."
+  # The old leader a is scraped just after the switchover, and the new leader b just before its end.
+  - name: a switchover between scrapes once a minute, seen as no leader
+    interval: 5s
+    input_series:
+      - {series: 'quorate_serving{instance="a"}', values: "1 _x11 0 _x11 0 _x11 0"}
+      - {series: 'quorate_serving{instance="b"}', values: "_ 0 _x11 0 _x11 1 _x11 1"}
+    promql_expr_test:
+      - &no-alert {expr: 'count_over_time(ALERTS{alertstate="firing"}[4m])', eval_time: 4m, exp_samples: []}
+  - name: a switchover between scrapes once a minute, seen as two leaders and a follower that is not connected yet
+    interval: 5s
+    input_series:
+      - {series: 'quorate_serving{instance="a"}', values: "1 _x11 1 _x12 0 _x11 0"}
+      - {series: 'quorate_serving{instance="b"}', values: "0 _x11 1 _x11 1 _x11 1"}
+      - {series: 'quorate_follower_connected{instance="b", follower="a"}', values: "_x12 0 _x11 1 _x11 1"}
+    promql_expr_test: [*no-alert]
   - name: a member that stays missing under two leaders
     interval: 1m
     input_series:

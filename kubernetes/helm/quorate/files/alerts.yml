@@ -1,5 +1,7 @@
 # Alert rules. Keep each expression on one line: a test reads them.
 # A rate needs two scrapes, so its range is 2.5 times the longest interval, 1m. Its "for" is longer, to ignore one burst.
+# Nodes are scraped at different moments, so their samples can disagree about the leader for one interval. A rule that
+# a switchover would trigger therefore waits 75s.
 groups:
   - name: quorate
     rules:
@@ -12,7 +14,7 @@ groups:
           summary: "{{ $labels.instance }} does not respond to /metrics"
       - alert: LeaderMissing
         expr: sum(quorate_serving) == 0 or absent(quorate_serving)
-        for: 15s
+        for: 75s
         labels: {severity: critical}
         annotations:
           runbook: "docs/operate/monitoring.md#leadermissing"
@@ -20,7 +22,7 @@ groups:
           description: "Start or reconnect the missing nodes. With FAILOVER=manual, promote one."
       - alert: SeveralLeaders
         expr: sum(quorate_serving) > 1
-        for: 1m
+        for: 75s
         labels: {severity: critical}
         annotations:
           runbook: "docs/operate/monitoring.md#severalleaders"
@@ -33,7 +35,7 @@ groups:
           summary: "{{ $labels.instance }} leads after a forced promotion: confirmed writes may be lost"
       - alert: FollowerNotConnected
         expr: quorate_follower_connected == 0 and on(instance) quorate_serving == 1
-        for: 30s
+        for: 75s
         labels: {severity: warning}
         annotations:
           runbook: "docs/operate/monitoring.md#followernotconnected"
