@@ -1,6 +1,6 @@
 # Secures the cluster of docker-compose.yml: TLS on all ports, certificates for the nodes and tokens for clients.
 #
-#   printf '\nCOMPOSE_FILE=docker-compose.yml:docker-compose.closed.yml\n' >>.env
+#   printf '\nCOMPOSE_PATH_SEPARATOR=:\nCOMPOSE_FILE=docker-compose.yml:docker-compose.closed.yml\n' >>.env
 #   docker compose up --build -d
 #   curl --cacert out/access/ca.pem -H "Authorization: Bearer $(cat out/access/token)" https://127.0.0.1:8080/v1/status
 #
@@ -38,6 +38,7 @@ x-credentials: &credentials
   read_only: true
   tmpfs: [/tmp]
   network_mode: none
+  logging: {driver: none} # it prints new tokens
   security_opt: ["no-new-privileges:true"]
   mem_limit: 256m
   pids_limit: 200
@@ -50,10 +51,10 @@ services:
       target: node
       args: {REVISION: "${REVISION:-unknown}"}
 
-  # The backup's token has the role admin, so only a cluster that runs the backup gets it.
+  # The backup's token has the role admin, so only a cluster that runs the backup or the tool gets it.
   backup-credentials:
     <<: *credentials
-    profiles: [backup]
+    profiles: [backup, tool]
     environment:
       FOR_BACKUP: "true"
       QUORATE_PORTS: "${QUORATE_PORTS:-808}"
@@ -108,9 +109,9 @@ services:
     volumes: ["access:/access:ro"]
     depends_on: *after-build
 
-  backup:
+  backup: &backup
     environment:
-      QUORATE_COMMAND: docker compose -f docker-compose.yml -f docker-compose.closed.yml run --rm backup
+      QUORATE_COMMAND: docker compose -f docker-compose.yml -f docker-compose.closed.yml run --rm tool
       QUORATE_CA: /access/ca.pem
       QUORATE_TOKEN_FILE: /access/backup-token
       QUORATE_URL: "https://leader:8080,https://follower-1:8081,https://follower-2:8082,https://follower-3:8083,https://follower-4:8084,https://follower-5:8085"
@@ -118,6 +119,8 @@ services:
     depends_on:
       <<: *after-build
       backup-credentials: {condition: service_completed_successfully}
+
+  tool: *backup
 
   loadgen:
     environment:

@@ -5,6 +5,7 @@
 #   docker compose run --rm loadgen         measures it from inside the network; the report goes to out/
 #   docker compose --profile metrics up     with Prometheus on port 8089 and Grafana on 8088
 #   docker compose --profile backup up      with a continuous backup; see docs/operate/backups.md
+#   docker compose run --rm tool COMMAND    runs a command, such as history or revert, beside that backup
 #   COMPOSE_PROJECT_NAME=second QUORATE_PORTS=908 QUORATE_TAG=second docker compose up --build
 #                                           a second cluster with its own data, on ports 9080 to 9085
 #
@@ -140,14 +141,13 @@ services:
     ports: ["127.0.0.1:${QUORATE_PORTS:-808}0:8080"]
     volumes: ["leader:/var/lib/quorate"]
 
-  # docker compose run --rm backup COMMAND runs history, revert or any other command beside the folder "backups".
-  backup:
+  backup: &backup
     <<: *node
     profiles: [backup]
     command: [backup, --follow, backups, --keep, "${BACKUP_KEEP_FOR:-7d}", --min-free, "${BACKUP_MIN_FREE:-auto}"]
     working_dir: /var/lib/quorate
     environment:
-      QUORATE_COMMAND: docker compose run --rm backup
+      QUORATE_COMMAND: docker compose run --rm tool
       QUORATE_URL: "http://leader:8080,http://follower-1:8081,http://follower-2:8082,http://follower-3:8083,http://follower-4:8084,http://follower-5:8085"
       TMPDIR: /var/lib/quorate # /tmp counts as memory
     volumes: ["backup:/var/lib/quorate"]
@@ -157,6 +157,16 @@ services:
       interval: 1m
       timeout: 30s
       retries: 2
+
+  # For commands, which find the continuous backup in the folder "backups".
+  tool:
+    <<: *backup
+    profiles: [tool]
+    command: [help]
+    restart: "no"
+    healthcheck: {disable: true}
+    # Commands print values, and Docker logs a container's output even while it goes to your terminal or a pipe.
+    logging: {driver: none}
 
   loadgen:
     profiles: [loadgen]

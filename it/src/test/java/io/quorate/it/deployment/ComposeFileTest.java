@@ -20,7 +20,7 @@ final class ComposeFileTest {
   }
 
   private static String service(String file, String name) throws IOException {
-    return read(file).split("\n  " + name + ":\n", 2)[1].split("\n\n", 2)[0];
+    return read(file).split("\n  " + name + ":( &\\w+)?\n", 2)[1].split("\n\n", 2)[0];
   }
 
   /** Podman leaves the health check out of the images that it builds. */
@@ -94,6 +94,31 @@ final class ComposeFileTest {
     for (String node : nodes) {
       assertThat(service("docker-compose.yml", "backup")).contains("http://" + node);
       assertThat(service("docker-compose.closed.yml", "backup")).contains("https://" + node);
+    }
+  }
+
+  /** Docker logs a container's output even while a client is attached. */
+  @Test
+  void commandsThatPrintValuesOrTokensRunWithoutLogging() throws Exception {
+    String off = "logging: {driver: none}";
+    assertThat(service("docker-compose.yml", "tool")).contains(off);
+    assertThat(read("docker-compose.closed.yml").split("x-credentials:|\nservices:", 3)[1])
+        .contains(off);
+    assertThat(read("docker/restore")).contains("run_bash tool -c");
+    for (String file :
+        List.of("docs/operate/backups.md", "docker-compose.yml", "docker-compose.closed.yml")) {
+      assertThat(read(file).lines())
+          .filteredOn(line -> line.contains(" run --rm "))
+          .isNotEmpty()
+          .allMatch(line -> line.matches(".* run --rm .*\\b(tool|credentials|loadgen)\\b.*"));
+    }
+  }
+
+  /** The default separator is a semicolon on Windows. */
+  @Test
+  void listOfFilesNamesItsSeparator() throws Exception {
+    for (String file : List.of("docs/operate/access.md", "docker-compose.closed.yml")) {
+      assertThat(read(file)).contains("COMPOSE_PATH_SEPARATOR=:\\nCOMPOSE_FILE=");
     }
   }
 

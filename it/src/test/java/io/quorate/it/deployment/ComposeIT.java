@@ -424,7 +424,7 @@ final class ComposeIT {
     assertThat(leader().delete("undo/key", "").status()).isEqualTo(200);
 
     project()
-        .compose(("run --rm backup revert undo/ --from backups --yes --at " + revision).split(" "));
+        .compose(("run --rm tool revert undo/ --from backups --yes --at " + revision).split(" "));
 
     assertThat(value("undo/key")).contains("precious");
   }
