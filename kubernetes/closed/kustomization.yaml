@@ -3,3 +3,5 @@ kind: Component
 patches:
   - path: nodes.yaml
   - path: network-policy.yaml
+  - path: services.yaml
+    target: {kind: Service, labelSelector: app.kubernetes.io/name=quorate}

@@ -4,6 +4,14 @@ set -euo pipefail
 mode=$1
 if [ "$mode" = shrink ]; then add=add_running; else add=add_missing; fi
 
+# As a hook, this script runs in the new image before an upgrade replaces any pod. Early releases print no version.
+case $(quorate version) in
+  '' | 'quorate 1.'[0-5].*)
+    echo "image.tag: this chart cannot run the release in that image; set 1.6 or later, or keep the chart of that release" >&2
+    exit 1
+    ;;
+esac
+
 host() { echo "$NAME-$1.$NAME-nodes"; }
 listens() { timeout 3 bash -c "</dev/tcp/$1/8080" 2>/dev/null; }
 

@@ -19,7 +19,12 @@ securityContext: {{ toJson $context }}
 
 {{/* The fields that all containers share. */}}
 {{- define "quorate.container" -}}
-image: "{{ .Values.image.repository }}:{{ include "quorate.text" (.Values.image.tag | default .Chart.AppVersion) }}"
+{{- $tag := include "quorate.text" (.Values.image.tag | default .Chart.AppVersion) -}}
+{{- /* files/members.sh checks the image itself, whatever its tag. */ -}}
+{{- if regexMatch `^v?(0[.][12]|1[.][0-5])($|[-.@_])` $tag -}}
+{{- fail (printf "image.tag: this chart cannot run release %s; set 1.6 or later, or keep the chart of that release" $tag) -}}
+{{- end -}}
+image: "{{ .Values.image.repository }}:{{ $tag }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext:
   readOnlyRootFilesystem: true

@@ -1,4 +1,7 @@
 {{- include "quorate.restoreEmptiedSections" . -}}
+{{- /* Without appProtocol, a service mesh takes the port's name for its protocol. Users' objects refer to that name. */}}
+{{- $protocol := get (dict "required" ", appProtocol: https" "optional" ", appProtocol: tcp") (include "quorate.tls" .) }}
+{{- $port := printf "{name: http, port: 8080, targetPort: http%s}" $protocol }}
 # For clients: any node that is ready.
 apiVersion: v1
 kind: Service
@@ -13,7 +16,7 @@ spec:
   {{- end }}
   selector: {{- include "quorate.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 8080, targetPort: http}
+    - {{ $port }}
 ---
 # The names of the nodes, which become ready only after they have found each other.
 apiVersion: v1
@@ -24,7 +27,7 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "quorate.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 8080, targetPort: http}
+    - {{ $port }}
 {{- range until (int .Values.replicaCount) }}
 ---
 # For FALLBACK_SUFFIX: an address that outlives the pod, so no DNS cache has a stale one.
@@ -35,5 +38,5 @@ spec:
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: {{ include "quorate.name" $ }}-{{ . }}}
   ports:
-    - {name: http, port: 8080, targetPort: http}
+    - {{ $port }}
 {{- end }}

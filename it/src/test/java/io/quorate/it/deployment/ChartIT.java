@@ -29,6 +29,8 @@ final class ChartIT {
   private static final String EXISTING_SECRETS =
       "security.enabled=true,security.existingCertificateSecret=quorate-certificate,security.existingTokenSecret=quorate-clients";
   private static final String PEERS = "NetworkPolicy/quorate/spec/ingress/0/from/";
+  private static final List<String> SERVICES =
+      List.of("quorate", "quorate-nodes", "quorate-0-peer", "quorate-1-peer", "quorate-2-peer");
 
   @BeforeAll
   static void needsHelm() {
@@ -59,6 +61,14 @@ final class ChartIT {
             secured ? "closed/nodes" : "network-policy")) {
       plain.putAll(fields(Files.readString(Path.of("..", "kubernetes", file + ".yaml"))));
     }
+    if (secured) {
+      Object patch =
+          new Yaml().load(Files.readString(Path.of("../kubernetes/closed/services.yaml")));
+      JsonNode operations = new ObjectMapper().valueToTree(patch);
+      for (String service : SERVICES) {
+        plain.put(protocolOf(service), operations.at("/0/value").asText());
+      }
+    }
     Map<String, String> chart = render("quorate", secured ? EXISTING_SECRETS : "replicaCount=3");
     // The selectors of release 1.0 are immutable, and its certificates may lack the advertised
     // names.
@@ -74,6 +84,51 @@ final class ChartIT {
         (path, value) ->
             value.replace("quorate:" + System.getProperty("quorate.version"), "quorate"));
     assertThat(chart).containsExactlyEntriesOf(plain);
+  }
+
+  /** While TLS is optional, the port has both protocols. */
+  @ParameterizedTest
+  @CsvSource({"required, https", "optional, tcp"})
+  void securedPortIsNotDeclaredAsPlainHttp(String tls, String protocol) {
+    Map<String, String> chart = render("quorate", "security.enabled=true,security.tls=" + tls);
+    for (String service : SERVICES) {
+      assertThat(chart).containsEntry(protocolOf(service), protocol);
+    }
+  }
+
+  private static String protocolOf(String service) {
+    return "Service/" + service + "/spec/ports/http/appProtocol";
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.6", "1.6.0", "1.10.0", "2.0.0", "latest", "15", "1.5x"})
+  void tagThatNamesNoEarlierReleaseIsAccepted(String tag) {
+    assertThat(render("quorate", "image.tag=" + tag)).containsValue("quorate:" + tag);
+  }
+
+  /** The hook runs before an upgrade replaces anything. Early releases lack the command. */
+  @ParameterizedTest
+  @CsvSource({
+    "echo quorate 1.5.0, 1",
+    "return 2, 1",
+    "echo quorate 1.6.0, 0",
+    "echo quorate 1.10.0, 0",
+    "echo quorate 2.0.0, 0"
+  })
+  void hookRefusesAnEarlierImageWhateverItsTag(String version, int status) {
+    String script =
+        render("quorate", "image.tag=latest")
+            .get("Job/quorate-shrink/spec/template/spec/containers/tool/command/2")
+            .replace("$$", "$");
+    // The functions stand in for the image, and for a cluster that has no pods.
+    String standIns = "quorate() { " + version + "; }; timeout() { false; }; getent() { false; }\n";
+    var hook = new ProcessBuilder("bash", "-c", standIns + script, "bash", "shrink");
+    hook.environment().putAll(Map.of("NAME", "quorate", "REPLICAS", "3"));
+
+    Command result = Command.run(hook.redirectErrorStream(true));
+
+    assertThat(result.status()).as(result.printed()).isEqualTo(status);
+    assertThat(result.printed().contains("1.6 or later")).isEqualTo(status != 0);
   }
 
   /** With --reuse-values, an upgrade keeps networkPolicy.enabled=false, which nobody has chosen. */
@@ -174,6 +229,9 @@ final class ChartIT {
   @CsvSource({
     "replicaCount=2, replicaCount",
     "replicas=5, replicas",
+    "image.tag=1.5.0, 1.6 or later",
+    "image.tag=v1.3-arm64, 1.6 or later",
+    "image.tag=0.2.0@sha256:00, 1.6 or later",
     "env.PORT=1, the chart manages",
     "podDisruptionBudget.maxUnavailable=2, less than half",
     "security.existingTokenSecret=mine, security.enabled=true",
