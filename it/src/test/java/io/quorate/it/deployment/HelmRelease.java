@@ -25,8 +25,12 @@ record HelmRelease(Kubernetes kubernetes, String name) {
       List.of(
           Kubernetes.TIMEOUT,
           "--values=" + CHART + "/values-one-machine.yaml",
-          Kubernetes.IMAGE.replaceFirst(
-              "(.*):(.*)", "--set-string=image.repository=$1,image.tag=$2"));
+          withImage(Kubernetes.IMAGE));
+
+  /** The flag that sets the image. */
+  static String withImage(String image) {
+    return image.replaceFirst("(.*):(.*)", "--set-string=image.repository=$1,image.tag=$2");
+  }
 
   static void assumeHelm() {
     assumeTrue(Command.succeeds(new ProcessBuilder("helm", "version")), "helm is not installed");

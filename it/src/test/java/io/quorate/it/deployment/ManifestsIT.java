@@ -1,6 +1,5 @@
 package io.quorate.it.deployment;
 
-import io.quorate.it.support.util.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +11,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** An installation of release 1.6, upgraded to the current manifests and then to the chart. */
+/** An installation of release 1.6, upgraded to the current manifests, image and chart in turn. */
 @Tag("soak")
 @Isolated
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class ManifestsIT {
-
-  private static final String RELEASED_COMMIT = "897de36";
-  private static final String RELEASED_IMAGE =
-      System.getProperty("quorate.image.released", "quorate:1.6");
 
   /** Sets the image, fits the pods on one machine, and admits the writer's namespace. */
   private static final String OVERLAY =
@@ -46,16 +41,15 @@ final class ManifestsIT {
   void upgradeLosesNoConfirmedWrite(@TempDir Path files) throws IOException {
     try (Kubernetes kubernetes = new Kubernetes();
         WriterPod writer = new WriterPod()) {
-      String archive = files.resolve("released.tar").toString();
-      Command.output(
-          new ProcessBuilder(
-              "git", "-C", "..", "archive", "--output=" + archive, RELEASED_COMMIT, "kubernetes"));
-      Command.output(new ProcessBuilder("tar", "-xf", archive, "-C", files.toString()));
-      apply(kubernetes, overlay(files.resolve("old"), files.resolve("kubernetes"), RELEASED_IMAGE));
+      Path released = LastRelease.kubernetesFiles(files);
+      apply(kubernetes, overlay(files.resolve("old"), released, LastRelease.IMAGE));
       writer.start("http://quorate." + kubernetes.namespace() + ":8080", "", "unused", files);
       writer.failuresDuring("release 1.6", () -> {});
 
-      String current = overlay(files.resolve("new"), Path.of("..", "kubernetes"), Kubernetes.IMAGE);
+      Path manifests = Path.of("..", "kubernetes");
+      String mixed = overlay(files.resolve("mixed"), manifests, LastRelease.IMAGE);
+      writer.failuresDuring("new manifests, image of 1.6", () -> apply(kubernetes, mixed));
+      String current = overlay(files.resolve("new"), manifests, Kubernetes.IMAGE);
       writer.failuresDuring("upgrade from 1.6", () -> apply(kubernetes, current));
       HelmRelease release = new HelmRelease(kubernetes, "quorate");
       writer.failuresDuring(
