@@ -160,6 +160,32 @@ def tasks_wait_for_the_close_of_their_clients(s: Stage) -> None:
 
 
 @scenario
+def tasks_go_on_after_the_close_of_their_clients(s: Stage) -> None:
+    """A task that has waited for the close may have other workers, so its lock stays usable until it has ended."""
+    tasks = start_tasks(s.client(), s.client(), TTL_MS, awaits_close=True)
+    expect_locks_to_outlast(s, tasks)
+    expect_releases(s, len(tasks))
+
+
+@scenario
+def task_finishes_while_a_close_ends_other_objects(s: Stage) -> None:
+    """The call succeeds, because the task has used neither the watch nor the cache that the close ends."""
+    client = s.client()
+    client.watch("data/").opened()
+    client.cache("data/").opened()
+    task = client.with_lock("lock", LONG_TTL_MS, unaware=True).opened()
+    witness = client.campaign("leader", LONG_TTL_MS, linger=True).opened()
+    for each in (task, witness):
+        each.reports(True)
+    close = client.close()
+    witness.lingers()
+    for each in (task, witness):
+        each.finish()
+    expect_equal(task.outcome().get("error"), None)
+    close.succeeds()
+
+
+@scenario
 def objects_are_closed(s: Stage) -> None:
     """Their own close, or that of their client, deletes their keys and ends the calls of their listeners."""
     for closes_client in (False, True):

@@ -461,8 +461,8 @@ export class Client implements AsyncDisposable {
   /**
    * Ends watches and waits for locks, and tells the tasks of `withLock` and `campaign` to stop. They have one
    * timeout for that, in which their locks are renewed and calls still work. Then ends the caches, and releases all
-   * locks and leases within one timeout. Does not wait for a task that awaits the result. Later calls throw
-   * UnavailableError. Never throws.
+   * locks and leases within one timeout. Does not wait for a task that awaits the result: that task keeps its lock
+   * until it ends. Calls after the end of all tasks throw UnavailableError. Never throws.
    *
    * @example
    * ```ts

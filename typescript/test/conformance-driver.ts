@@ -219,7 +219,7 @@ function newTask(client: Client, command: Command): { task: (lock: Lock) => Prom
       await aborted(finished.signal);
     }
     emit({ from, leading: false });
-    return lock.held;
+    return command.unaware ?? lock.held;
   };
   return { task, target: { put: (write) => putFenced(latest, write), finish: () => finished.abort() } };
 }

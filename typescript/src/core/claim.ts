@@ -47,6 +47,8 @@ export class Claim implements Resource {
   #isOverdue = false;
   /** Whether the holder has ever read `held` or `signal`, and so can learn of a stop. */
   #isChecked = false;
+  /** Whether the close has ended a watch that the task was reading. */
+  #hasLostWatch = false;
   /** Whether the holder has begun a fenced write. */
   #hasWritten = false;
   /** Aborted once the task awaits the close of the client. */
@@ -97,13 +99,17 @@ export class Claim implements Resource {
     return this.#loss;
   }
 
+  get hasTask(): boolean {
+    return this.#task !== undefined && !this.signal.aborted;
+  }
+
   get awaitsClose(): boolean {
     return this.#closeAwaited.signal.aborted;
   }
 
   /** Whether a stop may have made the task return before its work was done. */
   get mayHaveCutTaskShort(): boolean {
-    return this.#stoppedAt < Infinity && (this.#isChecked || this.#calls.resources.hasEndedSilently);
+    return this.#stoppedAt < Infinity && (this.#isChecked || this.#hasLostWatch);
   }
 
   /** Only a refusal ends the loop of a leader that never checks its lock. A first write is no sign of a loop. */
@@ -176,9 +182,13 @@ export class Claim implements Resource {
     }
   }
 
-  /** A task that awaits the close has asked for the release, and may exit the process next. */
+  onWatchEnded(readers: Awaiters): void {
+    this.#hasLostWatch ||= this.#task?.isAmong(readers) ?? false;
+  }
+
+  /** Keeps the lock of a task that awaits the close: other workers of that task may be in the middle of a step. */
   async finish(deadline: number): Promise<void> {
-    if (!this.#task || this.awaitsClose) {
+    if (!this.#task) {
       await this.#release(deadline, closedError());
     }
   }

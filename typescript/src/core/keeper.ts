@@ -40,6 +40,10 @@ abstract class Keeper implements Resource {
     this.failures = new FailureLog(this.calls.settings, `take ${key.description}`);
   }
 
+  get hasTask(): boolean {
+    return this.#claim?.hasTask ?? false;
+  }
+
   close(): Promise<void> {
     return this.finish(now() + this.calls.settings.timeout);
   }

@@ -14,14 +14,16 @@ const AWAITERS_POLL_MS = 100; // a task may await the close some time after it h
 export interface Resource {
   /** Whether `stop` waits until the tasks have ended, because their last steps may use this. */
   readonly outlastsTasks?: boolean;
-  /** Whether a task that uses this gets no error from `stop`, and may take its work for done. */
-  readonly endsSilently?: boolean;
+  /** Whether a task runs under a lock that is still renewed. */
+  readonly hasTask?: boolean;
   /** Ends a stream or a wait, or tells a task to stop. */
   stop(reason: Error): void;
   /** If a task runs under a lock, resolves once it no longer does, at the latest one timeout after `stop`. */
   waitForTask?(): Promise<unknown> | undefined;
   /** Ends `waitForTask` if the task is among those that await the close. */
   onCloseAwaited?(awaiters: Awaiters): void;
+  /** The close has ended a watch without an error. If the task is among its readers, its work may be unfinished. */
+  onWatchEnded?(readers: Awaiters): void;
   /** Deletes what the resource has in the cluster. */
   finish?(deadline: number): Promise<void>;
   /** Runs beside `finish`. If a task has outlasted its timeout, waits a little for its end and its release. */
@@ -37,7 +39,6 @@ export class Resources {
   /** While `draining`, nothing new is opened, but calls still work, so that tasks can finish their steps. */
   #state: "open" | "draining" | "closed" = "open";
   #closing: Promise<void> | undefined;
-  #hasEndedSilently = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -47,13 +48,17 @@ export class Resources {
     return this.#state === "open";
   }
 
+  /** Whether calls are refused. A task that has awaited the close outlasts it, and may still have steps to finish. */
   get isClosed(): boolean {
-    return this.#state === "closed";
+    return this.#state === "closed" && ![...this.#open].some((each) => each.hasTask);
   }
 
-  /** Whether closing has ended something without an error. */
-  get hasEndedSilently(): boolean {
-    return this.#hasEndedSilently;
+  /** The close is ending the iteration of a watch. The reader must call this after it has resumed from an `await`. */
+  onWatchEnded(): void {
+    const readers = new Awaiters();
+    for (const resource of this.#open) {
+      resource.onWatchEnded?.(readers);
+    }
   }
 
   /** Throws UnavailableError if the client is closed. */
@@ -87,7 +92,7 @@ export class Resources {
   async close(): Promise<void> {
     this.#closing ??= this.#closeAll([...this.#open]);
     await Promise.resolve(); // by now, the caller awaits the result, if it does so at once
-    while (!this.isClosed) {
+    while (this.#state !== "closed") {
       const awaiters = new Awaiters();
       for (const resource of this.#open) {
         resource.onCloseAwaited?.(awaiters);
@@ -99,7 +104,6 @@ export class Resources {
 
   async #closeAll(resources: Resource[]): Promise<void> {
     this.#state = "draining";
-    this.#hasEndedSilently = resources.some((each) => each.endsSilently);
     for (const resource of resources.filter((each) => !each.outlastsTasks)) {
       resource.stop(closedError());
     }

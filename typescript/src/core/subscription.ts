@@ -17,7 +17,6 @@ import { now, sleep } from "./time.js";
 
 /** Reads only while its consumer waits, so a slow consumer slows the connection down, and nothing piles up. */
 export class Subscription implements Watch, Resource {
-  readonly endsSilently = true;
   readonly #calls: Calls;
   readonly #filter: Filter;
   readonly #failures: FailureLog;
@@ -109,6 +108,10 @@ export class Subscription implements Watch, Resource {
       if (this.#isAborted || !this.#signal.aborted) {
         this.stop();
         throw error;
+      }
+      if (!this.#calls.resources.isOpen) {
+        await Promise.resolve(); // by now, the reader awaits the result
+        this.#calls.resources.onWatchEnded();
       }
       return undefined;
     }

@@ -1,5 +1,5 @@
 /**
- * Tells whether a task under a lock awaits the running code. Closing the client must not wait for such a task.
+ * Tells whether a task under a lock awaits the running code, such as the close of the client, or the read of a watch.
  *
  * An async context would not do: a signal handler or a server that the task has set up inherits it, and its `close`
  * must wait for the task. Only an async stack trace has the functions that really wait. On an engine without such

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LockLostError, Op } from "quorate";
+import { LockLostError, Op, UnavailableError } from "quorate";
 import { HOUR, moveWallClock } from "../support/clock.js";
 import { FakeNode } from "../support/fake-node.js";
 import { aborted, eventually, sleep } from "../support/helpers.js";
@@ -32,6 +32,31 @@ test("withLock fails if the close has ended the watch of its task", async () => 
     await watch.next();
   });
   await assert.rejects(task, LockLostError);
+});
+
+test("of two tasks, a close fails only the one whose worker loops over a watch", async () => {
+  await using node = await FakeNode.start((each) =>
+    each.request.url?.startsWith("/v1/watch") ? each.stream() : each.succeed(),
+  );
+  const client = node.client();
+  const watch = await client.watch("jobs/");
+  const keys: string[] = [];
+  let isReading = false;
+  const read = async (): Promise<void> => {
+    isReading = true;
+    for await (const event of watch) {
+      keys.push(event.entry.key);
+    }
+  };
+  const reader = client.withLock("reader", { ttl: HOUR }, () => Promise.all([read()]));
+  const other = client.withLock("other", { ttl: HOUR }, async () => {
+    await eventually(() => isReading);
+    void client.close();
+    await sleep(1);
+    return "done";
+  });
+  await assert.rejects(reader, LockLostError);
+  assert.deepEqual([await other, keys], ["done", []]);
 });
 
 test("the reason of a close is a LockLostError for withLock, and an AbortError for an election", async () => {
@@ -66,20 +91,37 @@ test("a leader that never checks its lock may commit late in a close, but not lo
   assert.deepEqual(steps, ["first"]);
 });
 
-test("nested tasks of withLock that await the close find all keys released, and so may exit", async () => {
+test("nested tasks of withLock that await the close keep their locks until they end", async () => {
   await using node = await FakeNode.start();
   const client = node.client({ timeout: HOUR });
   await client.lease("lease", { ttl: HOUR });
-  let deletes = 0;
-  const shutDown = async (): Promise<void> => {
+  const shutDown = async (): Promise<number> => {
     const closing = client.close();
     await sleep(1);
     await closing;
-    deletes = countDeletes(node);
+    return countDeletes(node);
   };
   const task = client.withLock("outer", { ttl: HOUR }, () => client.withLock("inner", { ttl: HOUR }, shutDown));
-  await assert.rejects(task, LockLostError);
-  assert.equal(deletes, 3);
+  assert.equal(await task, 1);
+  assert.equal(countDeletes(node), 3);
+});
+
+test("a worker finishes its step under the lock after another worker has awaited the close", async () => {
+  await using node = await FakeNode.start();
+  const client = node.client({ timeout: HOUR });
+  let isClosed = false;
+  const shutDown = async (): Promise<void> => {
+    await client.close();
+    isClosed = true;
+  };
+  const step = async (): Promise<number> => {
+    await eventually(() => isClosed);
+    await client.put("result", "v");
+    return countDeletes(node);
+  };
+  const [deletes] = await client.withLock("k", { ttl: HOUR }, () => Promise.all([step(), shutDown()]));
+  assert.deepEqual([deletes, countDeletes(node)], [0, 1]);
+  await assert.rejects(client.get("k"), UnavailableError);
 });
 
 test("a handler that a task has set up waits for that task when it closes the client", async () => {
