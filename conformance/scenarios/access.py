@@ -12,7 +12,7 @@ from ..rules import ALWAYS, is_call, is_status, is_watch, is_write
 from ..stage import Stage, scenario
 from .routing import expect_calls_to_reach
 
-IDLE_SECONDS = 22
+IDLE_SECONDS = 25  # between two refreshes, whose check of the URL might just precede its takeover
 
 
 def expect_no_token(stranger: Node) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 import time
 
 from .. import responses
@@ -192,6 +193,54 @@ def node_joins_later(s: Stage) -> None:
         node.stop()
     s.cluster.elect(joined)
     client.put("k", "v").succeeds()
+
+
+def move_cluster(s: Stage) -> None:
+    """Replaces all nodes, once the client has had a status that names the new one."""
+    joined, earlier = s.cluster.add_node(), len(s.cluster.requests(is_status))
+    s.wait_for(lambda: len(s.cluster.requests(is_status)) > earlier, "the client requests the status again")
+    time.sleep(1)  # the client has yet to get the response
+    for node in (s.a, s.b, s.c):
+        node.stop()
+    s.cluster.elect(joined)
+
+
+@scenario
+def cluster_moves_under_a_watch(s: Stage) -> None:
+    """A client that only watches learns of a new node, which is later the only one left."""
+    watch = s.client().watch("data/").opened()
+    time.sleep(1)  # the first search may still have requests on their way
+    move_cluster(s)
+    s.store.put("data/k", "v")
+    watch.delivers(("data/k", "v"))
+
+
+@scenario
+def cluster_moves_under_an_idle_client(s: Stage) -> None:
+    """A client that makes no call learns of a new node, which is later the only one left."""
+    client = s.connected_client()
+    time.sleep(1)  # the first search may still have requests on their way
+    move_cluster(s)
+    client.put("k", "v").succeeds()
+
+
+@scenario
+def refresh_gets_no_response(s: Stage) -> None:
+    """Calls keep their working route while the client waits for the status."""
+    s.a.stop()
+    client = s.connected_client(s.b)
+    ended = threading.Event()
+    held = [node.on(is_status, before(ended.wait), ALWAYS) for node in (s.b, s.c)]
+
+    def is_refreshing() -> bool:
+        client.get("k").succeeds()
+        return any(rule.requests for rule in held)
+
+    try:
+        s.wait_for(is_refreshing, "the client requests the status again")
+        client.put("k", "v").succeeds()
+    finally:
+        ended.set()
 
 
 @scenario

@@ -138,6 +138,7 @@ class Signals(FakeNodeCase):
             return client.update("k", lambda _: "inner") if old.text == "second" else b"outer"
 
         client = self.connect(entry("first"), problem(412), entry("second"), entry("second"), written())
+        self.start_patch(mock.patch("quorate._blocking.runtime.ThreadRoutine.start"))  # its thread waits on a latch
         with mock.patch("quorate._blocking.runtime.ThreadLatch.wait", side_effect=AssertionError("the update waits")):
             self.assertEqual(client.update("k", change), b"inner")
 

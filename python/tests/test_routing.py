@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import socket
 import tempfile
@@ -12,12 +13,13 @@ from typing import Any
 from unittest import mock
 from urllib.parse import urlsplit
 
-from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
+from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, client_threads, eventually
 from support.fake_node import ABSENT, DROP, FakeNode, entry, problem, written
 
 import quorate
 from quorate._core.pool import Pool
 from quorate._core.ports import Address, NetworkError
+from quorate._core.router import Router
 
 
 class Routing(FakeNodeCase):
@@ -141,6 +143,53 @@ class Routing(FakeNodeCase):
             found = [client.get_from_follower("k") for _ in range(4)]
         self.assertEqual([each and each.text for each in found], ["follower", None, "leader", "leader"])
         self.assertEqual([request.query["min_version"] for request in follower.requests], ["1.7", "1.8", "2.0"])
+
+    def test_a_read_keeps_its_follower_while_the_search_for_one_gets_no_response(self) -> None:
+        leader = FakeNode(self, entry("leader"))
+        follower = FakeNode(self, entry("follower"), role="follower", leader="a")
+        self.start_patch(mock.patch("quorate._core.search.AFTER_FIRST_RESPONSE_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.router.FOLLOWER_SECONDS", PATIENCE))
+        client = self.open(leader.url, follower.url)
+        client.get_from_follower("k")
+        searching, finished = threading.Event(), threading.Event()
+        self.addCleanup(finished.set)
+
+        async def hang(router: Router) -> None:
+            searching.set()
+            while not finished.is_set():
+                await router._runtime.sleep(0.001)
+
+        self.start_patch(mock.patch.object(Router, "_search_follower", hang))
+        self.advance_clock(11)
+        client.get_from_follower("k")
+        eventually(searching.is_set)
+        self.assertEqual(client.get_from_follower("k").text, "follower")
+
+
+class Refreshes(FakeNodeCase):
+    def test_the_thread_of_a_client_that_is_never_closed_ends_with_that_client(self) -> None:
+        self.start_patch(mock.patch("quorate._core.router.REFRESH_SECONDS", 2 * PATIENCE))
+        earlier, client = client_threads(), quorate.Client(FakeNode(self, written()).url)
+        client.put("k", "v")
+        self.assertEqual([thread.name for thread in client_threads() - earlier], ["quorate-refresh"])
+        with self.assertWarns(ResourceWarning):
+            del client
+            gc.collect()
+        eventually(lambda: client_threads() <= earlier)
+
+    def test_calls_refresh_the_route_if_there_is_no_thread_for_that(self) -> None:
+        client = self.connect(written())
+        with mock.patch("threading.Thread.start", autospec=True, side_effect=refuse_client_threads):
+            client.put("k", "v")
+        self.advance_clock(11)
+        client.put("k", "v")
+        self.assertEqual(len(self.node.probes), 2)
+
+
+def refuse_client_threads(thread: threading.Thread, start: Any = threading.Thread.start) -> None:
+    if thread.name.startswith("quorate-"):
+        raise RuntimeError("can't start new thread")
+    start(thread)
 
 
 class AsyncRouting(WithAsyncClient, Routing):

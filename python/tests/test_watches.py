@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support.cases import PATIENCE, FakeNodeCase, WithAsyncClient, eventually
-from support.fake_node import PAGE, FakeNode, Seen, event, problem, stream, written
+from support.fake_node import PAGE, FakeNode, Seen, event, problem, stream
 
 import quorate
 
@@ -52,11 +52,11 @@ class Watches(FakeNodeCase):
         self.start_patch(mock.patch("quorate._core.subscription.MIN_RECONNECT_SECONDS", 0.2))
         eventually(lambda: poll(watch))
 
-    def test_a_broken_stream_starts_a_search_although_its_route_was_refreshed(self) -> None:
-        client = self.connect(stream("id: 1.1\n\n"), written(), stream("id: 1.1\n\n" + event(2)))
+    def test_a_new_epoch_in_a_stream_refreshes_the_route_and_a_break_still_starts_a_search(self) -> None:
+        self.start_patch(mock.patch("quorate._core.router.REFRESH_SECONDS", 2 * PATIENCE))
+        client = self.connect(stream("id: 2.1\n\n"), stream("id: 2.1\n\n" + event(2)), status={"epoch": 1})
         watch = client.watch()
-        self.advance_clock(11)
-        client.put("k", "v")
+        eventually(lambda: len(self.node.probes) == 2)
         next(watch)
         self.assertEqual(len(self.node.probes), 3)
 

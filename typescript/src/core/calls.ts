@@ -75,6 +75,7 @@ export class Calls {
 
   async close(): Promise<void> {
     await this.resources.close();
+    this.router.close();
     this.transport.close();
   }
 

@@ -3,13 +3,16 @@
 import { QuorateError, UnavailableError } from "../errors.js";
 import { isInterruption } from "./network-error.js";
 import { type Nodes, probe, Route } from "./probe.js";
+import { REFRESH_MS, Refresher } from "./refresher.js";
 import type { Reporter } from "./reporter.js";
 import { Search } from "./search.js";
+import { ignore } from "./signals.js";
 import { DeadlineError, now, within } from "./time.js";
 import type { Transport } from "./transport.js";
 
-const REFRESH_MS = 10_000; // how long a choice stands: nodes may join, and a better one may turn up
-const DOUBTED_MS = 1000; // how long it stands if a caller has given up on a response
+const DOUBTED_MS = 1000; // the shortest pause between refreshes if callers give up on their responses
+const REFRESH_TIMEOUT_MS = 2000; // a request in flight keeps the process alive
+const MAX_REPORTED_MS = 20_000; // how long a reported URL gets the token without a check, or without a call
 const CONFIRMATION_MS = 1000; // how long the leader has to confirm its role before all nodes are probed
 const SEARCH_GRACE_MS = 100; // lets a search time out by itself, because it knows which nodes have failed
 const LAGGED_MS = 60_000; // how long a follower that has lagged is the last choice for a watch
@@ -30,6 +33,7 @@ interface Alternatives {
   readonly isComplete: boolean;
 }
 
+/** Refreshes its nodes and routes in the background, from the first route until `close`, also without calls. */
 export class Router {
   readonly #transport: Transport;
   readonly #reporter: Reporter;
@@ -37,10 +41,18 @@ export class Router {
   #peers: Nodes = new Map();
   #search: SharedSearch | undefined;
   #route: Route | undefined;
-  #routeSince = -Infinity;
   #routeUntil = -Infinity;
+  #routeMaxIdle = Infinity;
+  #routeUsed = -Infinity;
   #follower: Route | undefined;
   #followerUntil = -Infinity;
+  /** After this time, a read from a follower triggers a refresh. */
+  #followerDue = -Infinity;
+  /** Whether the next refresh also searches for a follower. */
+  #wantsFollower = false;
+  /** Of all responses and streams. */
+  #newestEpoch = 0;
+  readonly #refresher = new Refresher(this);
   /** By URL. */
   readonly #laggedUntil = new Map<string, number>();
 
@@ -52,7 +64,29 @@ export class Router {
 
   /** The route that needs no search at this time, if there is one. */
   current(time: number): Route | undefined {
-    return time < this.#routeUntil ? this.#route : undefined;
+    if (!this.#route || time >= this.#routeUntil || time - this.#routeUsed > this.#routeMaxIdle) {
+      return undefined;
+    }
+    this.#routeUsed = time;
+    this.#refresher.runIfOverdue(time);
+    return this.#route;
+  }
+
+  /** Calls keep their route meanwhile, and also if no node responds: a busy node may still serve them. */
+  async refresh(signal: AbortSignal): Promise<void> {
+    const old = this.#route;
+    const route = await this.#locate(old, now() + CONFIRMATION_MS + REFRESH_TIMEOUT_MS, signal).catch(ignore);
+    // If the route has changed meanwhile, a call has learned something newer.
+    if (route && this.#route === old) {
+      this.#adopt(route);
+    }
+    if (this.#wantsFollower && !signal.aborted) {
+      await this.#searchFollower(signal);
+    }
+  }
+
+  close(): void {
+    this.#refresher.stop();
   }
 
   /** Throws RejectedError if no URL can work with the client's settings, UnavailableError, or the signal's reason. */
@@ -75,12 +109,17 @@ export class Router {
     }
   }
 
-  /** Returns the follower that has responded first. During a search, other callers get the previous one. */
+  /** Returns the follower that has responded first. Waits only for the first search, or to check a reported URL. */
   async findFollower(signal: AbortSignal | undefined): Promise<Route | undefined> {
     if (now() >= this.#followerUntil) {
+      this.#follower = undefined;
       this.#followerUntil = now() + REFRESH_MS;
-      const follows = (node: Route): boolean => node.status.role === "follower" && node.leader !== undefined;
-      this.#follower = await new Search(this.#transport, FOLLOWER_MS).find(this.#nodes(), follows, signal);
+      await this.#searchFollower(signal);
+    } else if (now() >= this.#followerDue) {
+      this.#wantsFollower = true;
+      this.#followerDue = now() + REFRESH_MS;
+      this.#refresher.hurry();
+      this.#refresher.runIfOverdue(now());
     }
     return this.#follower;
   }
@@ -112,14 +151,17 @@ export class Router {
   /** A caller has given up on a response. If all do so before their attempts time out, the node may be frozen. */
   doubt(route: Route): void {
     if (this.#route === route) {
-      this.#routeUntil = this.#routeSince + DOUBTED_MS;
+      this.#refresher.hurryAfter(DOUBTED_MS);
     }
   }
 
-  /** A response has shown a new epoch. A former leader forwards requests, so no failure would reveal it. */
+  /** A response or a stream has shown this epoch. No failure need reveal a new leader, or new members. */
   onEpoch(epoch: number): void {
-    if (this.#route && this.#route.epoch < epoch) {
-      this.#routeUntil = -Infinity;
+    if (epoch > this.#newestEpoch) {
+      this.#newestEpoch = epoch;
+      if (this.#route && this.#route.epoch < epoch) {
+        this.#refresher.hurry();
+      }
     }
   }
 
@@ -156,26 +198,51 @@ export class Router {
 
   /** An aborted search still adopts a follower: impatient callers might never wait out an unreachable leader. */
   async #searchAndAdopt(deadline: number, signal: AbortSignal): Promise<Route> {
-    let route = await this.#confirmLeader(deadline, signal);
-    if (!route) {
-      signal.throwIfAborted();
-      const search = new Search(this.#transport, deadline - now());
-      route = (await search.find(this.#nodes(), (node) => node.leads, signal)) ?? search.fallback();
-    }
-    this.#peers = route.leads ? route.peers() : new Map([...this.#peers, ...route.peers()]);
-    this.#routeSince = now();
-    this.#routeUntil = this.#routeSince + REFRESH_MS;
-    this.#route = route;
-    if (route.leads) {
-      this.#reporter.onLeader(route);
-    }
+    const old = this.#route;
+    this.#route = undefined; // if the search is aborted, the route is gone
+    const route = await this.#locate(old, deadline, signal);
+    this.#routeUsed = now();
+    this.#adopt(route);
     return route;
   }
 
-  /** Refreshes a route at its own node. If that is aborted, the route is gone. */
-  async #confirmLeader(deadline: number, signal: AbortSignal): Promise<Route | undefined> {
-    const old = this.#route;
-    this.#route = undefined;
+  async #locate(old: Route | undefined, deadline: number, signal: AbortSignal): Promise<Route> {
+    const confirmed = await this.#confirmLeader(old, deadline, signal);
+    if (confirmed) {
+      return confirmed;
+    }
+    signal.throwIfAborted();
+    const search = new Search(this.#transport, deadline - now());
+    return (await search.find(this.#nodes(), (node) => node.leads, signal)) ?? search.fallback();
+  }
+
+  #adopt(route: Route): void {
+    this.#peers = route.leads ? route.peers() : new Map([...this.#peers, ...route.peers()]);
+    this.#routeMaxIdle = this.#lifetimeOf(route);
+    this.#routeUntil = now() + this.#routeMaxIdle;
+    this.#route = route;
+    this.#refresher.start();
+    if (route.leads) {
+      this.#reporter.onLeader(route);
+    }
+  }
+
+  async #searchFollower(signal: AbortSignal | undefined): Promise<void> {
+    this.#wantsFollower = false;
+    this.#followerDue = now() + REFRESH_MS;
+    const follows = (node: Route): boolean => node.status.role === "follower" && node.leader !== undefined;
+    this.#follower = await new Search(this.#transport, FOLLOWER_MS).find(this.#nodes(), follows, signal);
+    this.#followerUntil = now() + this.#lifetimeOf(this.#follower);
+    this.#refresher.start();
+  }
+
+  /** After this time, a call waits for a search, because another cluster may take over a reported address. */
+  #lifetimeOf(route: Route | undefined): number {
+    return route && this.#transport.hasToken && !this.#given.has(route.url) ? MAX_REPORTED_MS : Infinity;
+  }
+
+  /** Requests the status of the last leader alone, usually on an open connection. */
+  async #confirmLeader(old: Route | undefined, deadline: number, signal: AbortSignal): Promise<Route | undefined> {
     if (!old?.leads) {
       return undefined;
     }

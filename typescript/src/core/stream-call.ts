@@ -37,7 +37,7 @@ class StreamCall extends Call<Stream> {
   #undecidedSince: number | undefined;
 
   constructor(calls: Calls, filter: Filter, after: Revision | undefined, scope: Scope) {
-    super(calls, watchRequest(filter, after), toStream, scope);
+    super(calls, watchRequest(filter, after), (reply, route) => toStream(calls, reply, route), scope);
     this.#filter = filter;
     this.#hasStart = after !== undefined;
   }
@@ -136,9 +136,9 @@ function watchRequest(filter: Filter, after: Revision | undefined): Request {
   return { ...getRequest("/v1/watch", { ...filter, after: after?.toString(), heartbeat: "1s" }), isStream: true };
 }
 
-function toStream({ stream }: Reply, route: Route): Stream {
+function toStream({ router }: Calls, { stream }: Reply, route: Route): Stream {
   if (!stream) {
     throw new MalformedError("expected an event stream");
   }
-  return new Stream(route, stream);
+  return new Stream(router, route, stream);
 }

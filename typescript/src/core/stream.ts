@@ -4,6 +4,7 @@ import { MalformedError } from "../json.js";
 import { EventParser, type Step } from "./events.js";
 import { NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
+import type { Router } from "./router.js";
 import type { EventStream } from "./sender.js";
 import { now } from "./time.js";
 
@@ -18,8 +19,10 @@ export class Stream {
   readonly parser = new EventParser();
   lastHeard = now();
   readonly #exchange: EventStream;
+  readonly #router: Router;
 
-  constructor(route: Route, exchange: EventStream) {
+  constructor(router: Router, route: Route, exchange: EventStream) {
+    this.#router = router;
     this.route = route;
     this.#exchange = exchange;
   }
@@ -33,7 +36,9 @@ export class Stream {
     }
     this.lastHeard = now();
     try {
-      return this.parser.feed(text);
+      const steps = this.parser.feed(text);
+      this.#router.onEpoch(steps.at(-1)?.position.epoch ?? 0);
+      return steps;
     } catch (cause) {
       this.close();
       throw cause instanceof MalformedError

@@ -7,11 +7,11 @@ import contextvars
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
-from .._core.ports import Address, Cleanup
+from .._core.ports import Address, Cleanup, Work
 from .._system import SystemRuntime
 from .awaiters import find_awaiters
 from .connection import RECEIVE_BYTES, TransportConnection, connect
-from .tasks import BackgroundTask, FutureLatch, TaskGroup, TaskTurn, discard_outcome
+from .tasks import BackgroundTask, FutureLatch, TaskGroup, TaskTurn, TimerRoutine, discard_outcome
 
 T = TypeVar("T")
 
@@ -49,6 +49,9 @@ class AsyncioRuntime(SystemRuntime):
     def spawn(self, coroutine: Coroutine[Any, Any, None], name: str) -> BackgroundTask:
         # The task outlives its caller, and must not keep that caller's context variables alive.
         return BackgroundTask(contextvars.Context().run(self._start, coroutine, name))
+
+    def routine(self, work: Work, pause: float, name: str) -> TimerRoutine:
+        return TimerRoutine(self._loop, work, pause, lambda coroutine: self._start(coroutine, name))
 
     async def clean_up(self, cleanup: Cleanup, *, cancelled: bool = False) -> None:
         task = self._start(cleanup(), "quorate-clean-up")

@@ -1,12 +1,16 @@
-"""The ports `Latch`, `Turn`, `Group` and `Background` on futures and tasks."""
+"""The ports `Latch`, `Turn`, `Group`, `Background` and `Routine` on futures and tasks."""
 
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import math
 import time
 from collections.abc import Collection, Coroutine
-from typing import Any, Generic, TypeVar
+from typing import Any, Callable, Generic, TypeVar
+from weakref import WeakMethod
+
+from .._core.ports import Work
 
 T = TypeVar("T")
 
@@ -87,6 +91,53 @@ class TaskGroup(Generic[T]):
 
     async def close(self) -> None:
         await cancel_all(self._tasks)
+
+
+class TimerRoutine:
+    """Pauses on a timer. A task that never ends would hold up a program that waits for all of its tasks."""
+
+    def __init__(
+        self,
+        loop: asyncio.AbstractEventLoop,
+        work: Work,
+        pause: float,
+        start_task: Callable[[Coroutine[Any, Any, None]], asyncio.Task[None]],
+    ) -> None:
+        self._loop = loop
+        self._work = WeakMethod(work)
+        self._pause = pause
+        self._start_task = start_task
+        self._step: asyncio.TimerHandle | asyncio.Task[None] | None = None  # the current pause or run
+        self._is_hurried = False
+        self._is_stopped = False
+
+    def start(self) -> bool:
+        if not self._step:
+            self._begin_pause()
+        return True
+
+    def hurry(self) -> None:
+        self._is_hurried = True
+        if isinstance(self._step, asyncio.TimerHandle):
+            self._step.cancel()
+            self._begin_pause()
+
+    def stop(self) -> None:
+        self._is_stopped = True
+        if self._step:
+            self._step.cancel()
+
+    def _begin_pause(self) -> None:
+        if not self._is_stopped:
+            # The timer outlives its caller, and must not keep that caller's context variables alive.
+            pause = 0 if self._is_hurried else self._pause
+            self._step = self._loop.call_later(pause, self._run, context=contextvars.Context())
+
+    def _run(self) -> None:
+        self._is_hurried = False
+        if work := self._work():
+            self._step = task = self._start_task(work())
+            task.add_done_callback(lambda _: self._begin_pause())
 
 
 class BackgroundTask:

@@ -8,8 +8,10 @@ import time
 from collections.abc import Coroutine
 from contextlib import suppress
 from typing import Any, TypeVar
+from weakref import WeakMethod
 
-from .._core.ports import Address, Cleanup
+from .._core.ports import Address, Cleanup, Work
+from .._signals import reraise_if_from_handler
 from .._system import SystemRuntime
 from .connection import SocketConnection, connect
 from .driver import MAX_BLOCK_SECONDS, Interrupted, PollingGroup, run, wait
@@ -41,6 +43,9 @@ class BlockingRuntime(SystemRuntime):
 
     def spawn(self, coroutine: Coroutine[Any, Any, None], name: str) -> BackgroundThread:
         return BackgroundThread(coroutine, name)
+
+    def routine(self, work: Work, pause: float, name: str) -> ThreadRoutine:
+        return ThreadRoutine(work, pause, name)
 
     async def clean_up(self, cleanup: Cleanup, *, cancelled: bool = False) -> None:
         await cleanup()  # a further signal, such as a second Ctrl-C, is meant to cut this short
@@ -96,6 +101,44 @@ class BackgroundThread:
 
     async def stop(self) -> None:
         """Does not join: the caller may be a finalizer on this thread, or hold a lock that the thread needs to log."""
+
+
+class ThreadRoutine:
+    """Takes no lock. If two callers start it at once, it has two threads, which both end after `stop`."""
+
+    def __init__(self, work: Work, pause: float, name: str) -> None:
+        self._work = WeakMethod(work, lambda _: self.stop())
+        self._pause = pause
+        self._name = name
+        self._wake = ThreadLatch()
+        self._is_started = False
+        self._is_stopped = False
+
+    def start(self) -> bool:
+        try:
+            if not self._is_started and not self._is_stopped:
+                BackgroundThread(self._repeat(), self._name)
+                self._is_started = True
+        except RuntimeError as error:
+            reraise_if_from_handler(error)
+        return self._is_started
+
+    def hurry(self) -> None:
+        self._wake.set()
+
+    def stop(self) -> None:
+        self._is_stopped = True
+        self._wake.set()
+
+    async def _repeat(self) -> None:
+        while not self._is_stopped:
+            await self._wake.wait(time.monotonic() + self._pause)
+            self._wake = ThreadLatch()  # before the check, so that a concurrent `stop` is seen or sets this latch
+            await self._run()
+
+    async def _run(self) -> None:
+        if not self._is_stopped and (work := self._work()):
+            await work()
 
 
 class ThreadTurn:

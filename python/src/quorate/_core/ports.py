@@ -10,6 +10,7 @@ from typing import Any, Callable, NamedTuple, Protocol, TypeVar
 
 T = TypeVar("T")
 Cleanup = Callable[[], Coroutine[Any, Any, None]]  # may be run more than once
+Work = Callable[[], Coroutine[Any, Any, None]]
 
 
 class NetworkError(Exception):
@@ -86,6 +87,19 @@ class Background(Protocol):
         """Disposes of the coroutine, which has already been told to end."""
 
 
+class Routine(Protocol):
+    """Repeats some work in the background, with a pause before each run. Keeps no process or loop alive."""
+
+    def start(self) -> bool:
+        """Begins the first pause, unless that has happened. Returns False if there is no thread to be had."""
+
+    def hurry(self) -> None:
+        """Ends the current pause. During a run, skips the next one."""
+
+    def stop(self) -> None:
+        """Starts no further run."""
+
+
 class Credentials(Protocol):
     """The methods read files, so the core calls them through `Runtime.offload`."""
 
@@ -137,6 +151,9 @@ class Runtime(Protocol):
     def group(self) -> Group[Any]: ...
 
     def spawn(self, coroutine: Coroutine[Any, Any, None], name: str) -> Background: ...
+
+    def routine(self, work: Work, pause: float, name: str) -> Routine:
+        """`work` is a bound method. The routine ends by itself once the method's object is unreachable."""
 
     async def clean_up(self, cleanup: Cleanup, *, cancelled: bool = False) -> None:
         """Runs a cleanup, which should finish even if its caller is cancelled, or has been `cancelled` already."""

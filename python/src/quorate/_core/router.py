@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from .._errors import QuorateError, UnavailableError
@@ -14,8 +15,10 @@ from .search import Search
 from .transport import Transport
 from .urls import Endpoint
 
-REFRESH_SECONDS = 10.0  # how long a choice stands: nodes may join, and a better one may turn up
-DOUBTED_SECONDS = 1.0  # how long it stands if a caller has given up on a response
+REFRESH_SECONDS = 10.0  # the pause between refreshes: nodes may join, and a better one may turn up
+DOUBTED_SECONDS = 1.0  # the shortest pause if callers give up on their responses
+REFRESH_TIMEOUT_SECONDS = 5.0
+MAX_REPORTED_SECONDS = 20.0  # how long a reported URL gets the token without a check, or without a call
 CONFIRMATION_SECONDS = 1.0  # how long the leader has to confirm its role before all nodes are probed
 FOLLOWER_SECONDS = 1.0  # how long a read waits for a follower before it turns to the leader
 LAGGED_SECONDS = 60.0  # how long a follower that has lagged is the last choice for a watch
@@ -31,6 +34,8 @@ class _SharedSearch:
 
 
 class Router:
+    """Refreshes its nodes and routes in the background, from the first route until `close`, also without calls."""
+
     def __init__(
         self, runtime: Runtime, transport: Transport, given: Sequence[Endpoint], reporter: Reporter | None
     ) -> None:
@@ -41,17 +46,29 @@ class Router:
         self._peers: dict[Endpoint, Identity] = {}
         self._search: _SharedSearch | None = None
         self._route: Route | None = None
-        self._route_since = -math.inf
         self._route_until = -math.inf
+        self._route_max_idle = math.inf
+        self._route_used = -math.inf
         self._follower: Route | None = None
         self._follower_until = -math.inf
+        self._follower_due = -math.inf  # after this time, a read from a follower triggers a refresh
+        self._wants_follower = False  # whether the next refresh also searches for a follower
+        self._refresher = runtime.routine(self._refresh, REFRESH_SECONDS, "quorate-refresh")
+        self._refreshed = -math.inf  # when the latest search or refresh has ended; infinite during a refresh
         self._lagged_until: dict[Endpoint, float] = {}
         self._last_leader: Route | None = None
         self._newest_epoch = 0  # of all responses
         self._next_warning = -math.inf
 
     def current(self, now: float) -> Route | None:
-        return self._route if now < self._route_until else None
+        """Returns the route that needs no search at this time, if there is one."""
+        if now >= self._route_until or now - self._route_used > self._route_max_idle:
+            return None
+        self._route_used = now
+        return self._route
+
+    def close(self) -> None:
+        self._refresher.stop()
 
     async def find(self, timeout: float) -> Route:
         """Raises RejectedError if no URL can work with the client's settings, and otherwise UnavailableError."""
@@ -70,11 +87,14 @@ class Router:
         return route
 
     async def find_follower(self) -> Route | None:
-        """Returns the follower that has responded first. During a search, other callers get the previous one."""
-        if self._runtime.now() >= self._follower_until:
-            self._follower_until = self._runtime.now() + REFRESH_SECONDS
-            search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
-            self._follower = await search.find({**self._peers, **self._given}, _follows)
+        """Returns the fastest follower. Waits only for the first search, or for a check of its URL."""
+        now = self._runtime.now()
+        if now >= self._follower_until:
+            self._follower, self._follower_until = None, now + REFRESH_SECONDS
+            await self._search_follower()
+        elif now >= self._follower_due:
+            self._wants_follower, self._follower_due = True, now + REFRESH_SECONDS
+            self._refresher.hurry()
         return self._follower
 
     async def find_others(self, known: Route) -> tuple[list[Route], bool]:
@@ -105,15 +125,15 @@ class Router:
 
     def doubt(self, route: Route) -> None:
         """A caller has given up on a response. If all do so before their attempts time out, the node may be frozen."""
-        if self._route is route:
-            self._route_until = self._route_since + DOUBTED_SECONDS
+        if self._route is route and self._runtime.now() >= self._refreshed + DOUBTED_SECONDS:
+            self._refresher.hurry()
 
     def on_epoch(self, epoch: int) -> None:
-        """A response has shown this epoch. A former leader forwards requests, so no failure would reveal it."""
+        """A response or a stream has shown this epoch. No failure need reveal a new leader, or new members."""
         if epoch > self._newest_epoch:
             self._newest_epoch = epoch
             if (route := self._route) and 0 < route.epoch < epoch:
-                self._route_until = -math.inf
+                self._refresher.hurry()
 
     def abandon_node(self, endpoint: Endpoint, reason: object) -> None:
         """For a stream, whose route may have been refreshed many times."""
@@ -134,7 +154,9 @@ class Router:
 
     async def _lead_search(self, shared: _SharedSearch) -> Route:
         try:
-            route = await self._confirm_leader(shared.deadline) or await self._search_all(shared.deadline)
+            old, self._route = self._route, None  # if the search is cancelled, the route is gone
+            route = await self._confirm_leader(old, shared.deadline) or await self._search_all(shared.deadline)
+            self._route_used = self._runtime.now()
             self._adopt(route)
             return route
         except QuorateError as error:
@@ -145,9 +167,34 @@ class Router:
                 self._search = None
             shared.done.set()
 
-    async def _confirm_leader(self, deadline: float) -> Route | None:
-        """Refreshes a route on an open connection. If that is cancelled, the route is gone."""
-        old, self._route = self._route, None
+    async def _refresh(self) -> None:
+        """Calls keep their route meanwhile, and also if no node responds: a busy node may still serve them."""
+        if self._runtime.is_inherited():
+            return
+        old, deadline = self._route, self._runtime.now() + REFRESH_TIMEOUT_SECONDS
+        try:
+            self._refreshed = math.inf
+            with suppress(QuorateError):
+                route = await self._confirm_leader(old, deadline) or await self._search_all(deadline)
+                if self._route is old:  # otherwise, a call has learned something newer
+                    self._adopt(route)
+            if self._wants_follower:
+                await self._search_follower()
+        except Exception as error:  # such as a name lookup without a thread; later refreshes must still run
+            self._runtime.log.warning("cannot refresh the list of nodes, and will keep trying: %r", error)
+        finally:
+            self._refreshed = self._runtime.now()
+
+    async def _search_follower(self) -> None:
+        self._wants_follower = False
+        self._follower_due = self._runtime.now() + REFRESH_SECONDS
+        search = Search(self._runtime, self._transport, FOLLOWER_SECONDS)
+        follower = await search.find({**self._peers, **self._given}, _follows)
+        self._follower_until = self._runtime.now() + self._start_refreshes(follower)
+        self._follower = follower
+
+    async def _confirm_leader(self, old: Route | None, deadline: float) -> Route | None:
+        """Requests the status of the last leader alone, usually on an open connection."""
         if not old or not old.leads:
             return None
         timeout = min(CONFIRMATION_SECONDS, (deadline - self._runtime.now()) / 2)
@@ -163,16 +210,26 @@ class Router:
             return await search.find({**self._peers, **self._given}, lambda node: node.leads) or search.fallback()
         except self._runtime.cancellation:
             if search.others:  # impatient callers might never wait out a leader that is out of reach
+                self._route_used = self._runtime.now()
                 self._adopt(search.fallback())
             raise
 
     def _adopt(self, route: Route) -> None:
         self._peers = route.peers() if route.leads else {**self._peers, **route.peers()}
-        self._route_since = self._runtime.now()
-        self._route_until = self._route_since + REFRESH_SECONDS
+        self._route_max_idle = self._start_refreshes(route)
+        self._refreshed = self._runtime.now()
+        self._route_until = self._refreshed + self._route_max_idle
         self._route = route
         if route.leads:
             self._on_leader(route)
+
+    def _start_refreshes(self, route: Route | None) -> float:
+        """Returns how long this new route lasts. After that time, a call waits for a search."""
+        if not self._refresher.start():
+            return REFRESH_SECONDS
+        if route and self._transport.has_token and route.endpoint not in self._given:
+            return MAX_REPORTED_SECONDS  # another cluster may take over the address
+        return math.inf
 
     def _on_leader(self, leader: Route) -> None:
         last, self._last_leader = self._last_leader, leader

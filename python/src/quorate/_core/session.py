@@ -150,6 +150,7 @@ class Session:
         """Closes the connections without a request, so claims are left to expire."""
         self._close_watches()
         self._close_caches()
+        self.calls.router.close()
         self.calls.transport.pool.close()
 
     def _forget(self, ended: Claim | Keeper) -> None:

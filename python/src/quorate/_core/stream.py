@@ -56,7 +56,10 @@ class Stream:
                     return None
                 raise
             body, self.last_heard = self._response.take_body(), self._calls.runtime.now()
-        return self._parser.feed(body)
+        steps = self._parser.feed(body)
+        if steps and (position := steps[-1].position):
+            self._calls.router.on_epoch(position.epoch)
+        return steps
 
     def report_lag(self) -> None:
         """Makes the next streams prefer other nodes."""

@@ -48,9 +48,17 @@ final class WatchCommand extends ClientCommand {
       throws IOException, InterruptedException {
     try (Watch watch = open(client, after, events -> print(events, terminal))) {
       Future<?> done = watch.done();
+      boolean reported = false;
       while (!endsSoon(done)) {
         if (!watch.isConnected()) {
-          throwIfRefused(client);
+          UnavailableException outage = findOutage(client);
+          if (outage != null && !reported) {
+            terminal.err().println(describe(outage));
+            reported = true;
+          }
+        } else if (reported) {
+          terminal.err().println("the watch has resumed");
+          reported = false;
         }
       }
       return ExitStatus.OK;
@@ -73,13 +81,22 @@ final class WatchCommand extends ClientCommand {
     }
   }
 
-  /** An open watch would wait for a new token in its file, but a command reports the refusal. */
-  private void throwIfRefused(QuorateClient client) {
+  /**
+   * Why no node accepts a watch within the timeout; null if one does. Throws a refusal: an open
+   * watch would wait for a new token in its file, but a command reports that.
+   */
+  private @Nullable UnavailableException findOutage(QuorateClient client) {
     try {
       open(client, null, events -> {}).close();
+      return null;
     } catch (UnavailableException outage) {
-      // The watch resumes by itself.
+      return outage;
     }
+  }
+
+  private static String describe(UnavailableException outage) {
+    return "the watch has lost its cluster, and keeps trying; if the nodes have moved, start it again with their URLs: "
+        + Formats.visible(String.valueOf(outage.getMessage()));
   }
 
   private Watch open(

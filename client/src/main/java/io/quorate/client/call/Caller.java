@@ -39,6 +39,11 @@ public final class Caller {
       this.attempts = attempts;
     }
 
+    /** The stream of this attempt has entered a new epoch. */
+    public void onEpoch(long epoch) {
+      router.onEpoch(epoch);
+    }
+
     /** Sends a repeatable request. Returns its response if that is final, or else null. */
     public @Nullable DecodedResponse send(Request request, ResponseShape shape) throws IOException {
       DecodedResponse response = shape.decode(exchange(request, true, Duration.ZERO, attempts));

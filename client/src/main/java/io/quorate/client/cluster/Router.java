@@ -6,9 +6,11 @@ import io.quorate.client.http.Transport;
 import io.quorate.client.thread.ClientThreads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,16 +23,22 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the nodes of a cluster, and where requests should go. Thread-safe. */
+/**
+ * Remembers the nodes of a cluster, and where requests should go. Refreshes both in the background,
+ * from the first response until the transport is closed, also without requests. Thread-safe.
+ */
 public final class Router {
-  /** After this time, a request triggers a search in the background, which also finds new nodes. */
+  /** This long after a search, another runs in the background, which also finds new nodes. */
   private static final Duration REFRESH = Duration.ofSeconds(10);
 
   /**
-   * Only an idle client has a route of this age. Another cluster may have taken over a reported
-   * address by then, so the token does not go there without a search.
+   * Another cluster may take over a reported address. So after this time without a search, or
+   * without a request, the token goes there only after a search.
    */
   private static final Duration MAX_REPORTED_AGE = REFRESH.multipliedBy(2);
+
+  /** Keeps concurrent requests from all writing {@link #usedNanos}. */
+  private static final Duration USE_PRECISION = Duration.ofMillis(100);
 
   /** A {@link #provisional} route is first refreshed this soon. */
   private static final Duration FIRST_REFRESH = Duration.ofMillis(250);
@@ -78,6 +86,14 @@ public final class Router {
   private final AtomicReference<@Nullable Route> toLeader = new AtomicReference<>();
   private final AtomicReference<@Nullable Route> toFollower = new AtomicReference<>();
   private final AtomicBoolean refreshing = new AtomicBoolean();
+  private final AtomicBoolean refreshingFollower = new AtomicBoolean();
+  private final AtomicBoolean timerSet = new AtomicBoolean();
+
+  /** When the latest search has ended. */
+  private volatile long searchedNanos = System.nanoTime();
+
+  /** About when a request has last taken the route to the leader. */
+  private volatile long usedNanos = System.nanoTime();
 
   /** Lets concurrent calls share one search. */
   private final ReentrantLock searching = new ReentrantLock();
@@ -128,19 +144,27 @@ public final class Router {
   /** What {@link #leader} would return without a search; null if it needs one. Never blocks. */
   public @Nullable Route knownLeader() {
     Route route = toLeader.get();
-    if (route == null || System.nanoTime() - route.foundNanos() <= refreshNanos) {
-      return route;
+    if (route == null) {
+      return null;
     }
-    if (isTooOldForToken(route)) {
+    long nowNanos = System.nanoTime();
+    long ageNanos = nowNanos - route.foundNanos();
+    long idleNanos = nowNanos - usedNanos;
+    if (isTooOldForToken(route, Math.max(ageNanos, idleNanos))) {
       invalidate(route);
       return null;
     }
-    startRefresh(route);
+    if (idleNanos > USE_PRECISION.toNanos()) {
+      usedNanos = nowNanos;
+    }
+    if (ageNanos > refreshNanos) {
+      startRefresh(route);
+    }
     return route;
   }
 
-  private boolean isTooOldForToken(Route route) {
-    return System.nanoTime() - route.foundNanos() > MAX_REPORTED_AGE.toNanos()
+  private boolean isTooOldForToken(Route route, long ageNanos) {
+    return ageNanos > MAX_REPORTED_AGE.toNanos()
         && transport.credentials().hasToken()
         && !isGiven(route.url());
   }
@@ -150,8 +174,8 @@ public final class Router {
   }
 
   /**
-   * A response has shown this epoch for the first time. A former leader forwards requests, so no
-   * failure would tell the client to leave it. Never blocks.
+   * A response or a stream has shown this epoch for the first time. No failure need reveal a new
+   * leader, or new members. Never blocks.
    */
   public void onEpoch(long epoch) {
     Route route = toLeader.get();
@@ -163,7 +187,17 @@ public final class Router {
   /** As {@link #knownLeader}, for {@link #follower}. */
   public @Nullable Route knownFollower() {
     Route route = toFollower.get();
-    return route == null || isOld(route) ? null : route;
+    if (route == null || !isOld(route)) {
+      return route;
+    }
+    if (isTooOldForToken(route, System.nanoTime() - route.foundNanos())) {
+      return null;
+    }
+    if (refreshingFollower.compareAndSet(false, true)
+        && !threads.tryStart("search", this::refreshFollower)) {
+      refreshingFollower.set(false);
+    }
+    return route;
   }
 
   /** Whether the cluster has reported that it accepts sequenced writes. */
@@ -205,6 +239,7 @@ public final class Router {
         throw new NoRouteException(
             result.describe(), result.diagnosis(), result.permanent() && !passing);
       }
+      usedNanos = System.nanoTime();
       return remember(best);
     } finally {
       searching.unlock();
@@ -254,9 +289,10 @@ public final class Router {
   public Route follower(Duration timeout) throws NoRouteException, InterruptedException {
     Route leader = leader(timeout);
     Route route = knownFollower();
-    if (route != null) {
-      return route;
-    }
+    return route != null ? route : searchFollower(leader, timeout);
+  }
+
+  private Route searchFollower(Route leader, Duration timeout) throws InterruptedException {
     CompletableFuture<NodeUrl> first = new CompletableFuture<>();
     CompletableFuture<?>[] probes =
         candidates().stream()
@@ -281,7 +317,7 @@ public final class Router {
       found = leader.url();
     }
     boolean leads = leader.leader() && found.equals(leader.url());
-    route = new Route(found, leads, leader.epoch(), System.nanoTime());
+    Route route = new Route(found, leads, leader.epoch(), System.nanoTime());
     toFollower.set(route);
     return route;
   }
@@ -303,6 +339,10 @@ public final class Router {
       named = List.of();
     } else if (!result.others().isEmpty()) {
       named = result.others().stream().flatMap(node -> node.leaderCandidates().stream()).toList();
+    }
+    searchedNanos = System.nanoTime();
+    if (result.best() != null) {
+      setTimer(REFRESH.toNanos());
     }
     return result;
   }
@@ -332,6 +372,41 @@ public final class Router {
 
   private static boolean isOld(Route route) {
     return System.nanoTime() - route.foundNanos() > REFRESH.toNanos();
+  }
+
+  /** The timer does not keep the router reachable, because a client need not be closed. */
+  private void setTimer(long delayNanos) {
+    WeakReference<Router> reference = new WeakReference<>(this);
+    Runnable task = () -> Optional.ofNullable(reference.get()).ifPresent(Router::onTimer);
+    if (timerSet.compareAndSet(false, true) && !threads.trySchedule(task, delayNanos)) {
+      timerSet.set(false);
+    }
+  }
+
+  private void onTimer() {
+    if (transport.isClosed()) {
+      return;
+    }
+    long leftNanos = searchedNanos + REFRESH.toNanos() - System.nanoTime();
+    timerSet.set(false);
+    setTimer(leftNanos > 0 ? leftNanos : REFRESH.toNanos());
+    if (leftNanos <= 0
+        && refreshing.compareAndSet(false, true)
+        && !threads.tryStart("search", this::refresh)) {
+      refreshing.set(false);
+    }
+  }
+
+  private void refreshFollower() {
+    try {
+      searchFollower(leader(PROBE_TIMEOUT), PROBE_TIMEOUT);
+    } catch (NoRouteException noResponse) {
+      // Reads keep their follower until it fails, and the next one triggers another refresh.
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      refreshingFollower.set(false);
+    }
   }
 
   private void startRefresh(Route route) {

@@ -273,6 +273,11 @@ public final class Transport implements AutoCloseable {
     return cause == null ? failure : rootCause(cause);
   }
 
+  /** Whether {@link #close} or {@link #abort} has been called. */
+  public boolean isClosed() {
+    return closed;
+  }
+
   /** Closes the idle connections. The others close when their request ends. */
   @Override
   public void close() {

@@ -213,6 +213,12 @@ public final class ClientThreads implements ThreadFactory {
     return timer().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
   }
 
+  /** As {@link #schedule}, but returns false if the timer has no thread. */
+  public boolean trySchedule(Runnable task, long delayNanos) {
+    return DeferredStarts.tryOnce(() -> timer().prestartCoreThread())
+        && DeferredStarts.tryOnce(() -> schedule(task, delayNanos));
+  }
+
   private synchronized ScheduledThreadPoolExecutor timer() {
     if (timer == null) {
       var created =

@@ -39,6 +39,7 @@ record WatchReader(Watches watches, WatchConnector connector, WatchStream stream
   }
 
   private void enterEpoch(long epoch) {
+    stream.source.attempt().onEpoch(epoch);
     SortedMap<Revision, List<Subscription>> skipped = new TreeMap<>(Comparator.reverseOrder());
     synchronized (watches) {
       stream.members().forEach(member -> member.onEpoch(epoch));
