@@ -28,7 +28,8 @@ public final class Advice {
       case UNTRUSTED_CA -> "; give the CA's PEM file with --ca or QUORATE_CA";
       case WRONG_HOST -> "; use a host name from the certificate in the URL";
       case EXPIRED_CERTIFICATE -> "; renew it, unless this machine's clock is wrong";
-      case NO_LEADER -> "; check that enough nodes run to elect a leader";
+      case NO_LEADER ->
+          "; check that enough nodes run to elect a leader; a single node needs ROLE=leader";
       case UNAUTHORIZED -> "; give a valid token with --token-file or QUORATE_TOKEN";
     };
   }

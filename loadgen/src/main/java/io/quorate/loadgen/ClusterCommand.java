@@ -86,7 +86,7 @@ final class ClusterCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
-    Topology topology = links.read(DelayRange.DEFAULT);
+    Topology topology = links.read(DelayRange.DEFAULT, 0);
     LocalCluster.Config config = config(topology, terminal);
     requireFreePorts(config);
     try (HttpClient client = new HttpClient();
@@ -94,7 +94,11 @@ final class ClusterCommand extends LoadCommand {
       List<NodeUrl> urls =
           Stream.concat(Stream.of(cluster.leader()), cluster.followers().stream()).toList();
       TopologyKeeper.apply(cluster, topology, client, context().stop()).keep(() -> urls);
-      printSummary(cluster, config, topology, isAutomatic(client, cluster.leader()));
+      List<String> misfits =
+          config.data() == null
+              ? List.of()
+              : StoredSettings.differences(cluster, config, client, context().stop());
+      printSummary(cluster, config, topology, isAutomatic(client, cluster.leader()), misfits);
       return runUntilStopped(cluster, client, terminal.program());
     }
   }
@@ -106,26 +110,26 @@ final class ClusterCommand extends LoadCommand {
     if (writeQuorum != null) {
       Flags.quorum("--write-quorum", writeQuorum, count);
     }
+    checkFsync();
     Path data =
         ClusterData.directory(
             dataDir, terminal.variables(), Path.of("").toAbsolutePath(), leaderPort, count);
-    checkFsync(data == null);
+    if (fsync != null && data == null) {
+      throw CommandException.flag("--fsync", fsync, "nothing with --data-dir none");
+    }
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
     Path logs = ScratchDirectory.temporary("quorate-cluster-", "output");
     return new LocalCluster.Config(
         count, writeQuorum, delays, leaderPort, logs, variables, data, topology.zones());
   }
 
-  private void checkFsync(boolean inMemory) throws CommandException {
+  private void checkFsync() throws CommandException {
     if (fsync != null
         && !fsync.matches("always|never")
         && !(fsync.startsWith(INTERVAL)
             && Durations.millis(fsync.substring(INTERVAL.length())) > 0)) {
       throw CommandException.flag(
           "--fsync", fsync, "always, never or a time such as interval:50ms");
-    }
-    if (fsync != null && inMemory) {
-      throw CommandException.flag("--fsync", fsync, "nothing with --data-dir none");
     }
   }
 
@@ -153,13 +157,20 @@ final class ClusterCommand extends LoadCommand {
   }
 
   private void printSummary(
-      LocalCluster cluster, LocalCluster.Config config, Topology topology, boolean automatic) {
+      LocalCluster cluster,
+      LocalCluster.Config config,
+      Topology topology,
+      boolean automatic,
+      List<String> misfits) {
     PrintStream out = context().out();
     out.println("leader      " + cluster.leader());
     for (int follower = 0; follower < cluster.followers().size(); follower++) {
       out.printf(Locale.ROOT, "follower-%d  %s%n", follower + 1, cluster.followers().get(follower));
     }
-    out.println("delay       " + topology.describe());
+    boolean alone = cluster.followers().isEmpty();
+    if (!alone) {
+      out.println("delay       " + topology.describe());
+    }
     if (!topology.zones().isEmpty()) {
       out.println(
           leaderFirst(cluster)
@@ -168,19 +179,22 @@ final class ClusterCommand extends LoadCommand {
     }
     Path data = config.data();
     out.println("data in     " + (data == null ? "memory only" : data + "/node-0 and so on"));
-    out.println(
-        "failover    "
-            + (automatic
-                ? "automatic: if the leader fails, the others elect a new one"
-                : "manual: if the leader fails, you promote another node"));
+    if (!alone) {
+      out.println(
+          "failover    "
+              + (automatic
+                  ? "automatic: if the leader fails, the others elect a new one"
+                  : "manual: if the leader fails, you promote another node"));
+    }
     out.println(
         leaderFirst(cluster)
             .map(node -> Long.toString(node.pid()))
             .collect(Collectors.joining(" ", "processes   ", "")));
     out.println("output in   " + config.logs());
     out.println("try         curl -X PUT -d hello '" + cluster.leader() + "/v1/kv/greeting?w=all'");
-    out.println(
-        "            curl '" + cluster.followers().get(0) + "/v1/kv/greeting?consistency=local'");
+    NodeUrl reader = alone ? cluster.leader() : cluster.followers().get(0);
+    out.println("            curl '" + reader + "/v1/kv/greeting?consistency=local'");
+    misfits.forEach(line -> out.println("WARNING     " + line));
     out.println("Ctrl-C stops the cluster");
   }
 

@@ -7,6 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the folder in which the nodes of {@code quorate cluster} keep their data. */
@@ -14,8 +18,10 @@ final class ClusterData {
   private static final String FLAG = "--data-dir";
   private static final String VARIABLE = "DATA_DIR";
 
-  /** In a default folder: with how many followers its cluster was created, as a decimal number. */
+  /** With how many followers the cluster in a folder last started, as a decimal number. */
   private static final String FOLLOWERS_FILE = "followers";
+
+  private static final Pattern NODE_FOLDER = Pattern.compile("node-(\\d{1,2})");
 
   private ClusterData() {}
 
@@ -54,29 +60,44 @@ final class ClusterData {
     if (Files.exists(data) && !Files.isDirectory(data)) {
       throw CommandException.flag(source, given, "a directory, which is created if missing");
     }
+    requireSameFollowers(data, followers);
     return data;
   }
 
-  /** Nodes keep their stored members, so a cluster of another size would never become ready. */
+  /**
+   * Nodes keep their stored members, so a cluster of another size would never become ready, or
+   * would ignore some nodes. The nodes' folders show the size, also after a restore. The file
+   * covers a last node whose folder was deleted in order to rebuild it.
+   */
   private static void requireSameFollowers(Path data, int followers) throws CommandException {
     Path file = data.resolve(FOLLOWERS_FILE);
-    String wanted = Integer.toString(followers);
     try {
-      if (!Files.exists(file) || !Files.exists(data.resolve("node-0"))) {
-        Files.createDirectories(data);
-        Files.writeString(file, wanted);
-      }
-      String stored = Files.readString(file).strip();
-      if (!stored.equals(wanted)) {
+      Files.createDirectories(data);
+      int lastNode = lastNode(data).orElse(followers);
+      String recorded = Files.exists(file) ? Files.readString(file).strip() : "";
+      int stored = recorded.matches("\\d{1,2}") ? Integer.parseInt(recorded) : lastNode;
+      if (followers != lastNode && followers != stored) {
         throw CommandException.badUsage(
             data
                 + " has the data of a cluster with --followers "
                 + stored
                 + "; give that flag, delete the folder, or give another --data-dir, such as none for memory");
       }
+      Files.writeString(file, Integer.toString(followers));
     } catch (IOException unusable) {
       throw CommandException.failed(
           "cannot write to " + data + "; give --data-dir another folder, or none for memory");
+    }
+  }
+
+  /** The highest number of a node that has a folder. */
+  private static OptionalInt lastNode(Path data) throws IOException {
+    try (Stream<Path> entries = Files.list(data)) {
+      return entries
+          .map(entry -> NODE_FOLDER.matcher(entry.getFileName().toString()))
+          .filter(Matcher::matches)
+          .mapToInt(name -> Integer.parseInt(name.group(1)))
+          .max();
     }
   }
 }

@@ -18,7 +18,10 @@ final class TopologyFlags {
   @Option(
       names = "--followers",
       paramLabel = "N",
-      description = "how many followers to start (default " + DEFAULT_FOLLOWERS + ")")
+      description =
+          "how many followers to start (default "
+              + DEFAULT_FOLLOWERS
+              + "); in cluster, 0 runs a single node")
   private @Nullable String followers;
 
   @Option(
@@ -47,10 +50,15 @@ final class TopologyFlags {
    * @param preset the delay without flags
    */
   Topology read(DelayRange preset) throws CommandException {
+    return read(preset, 1);
+  }
+
+  /** The same, for a command that also works with fewer followers. */
+  Topology read(DelayRange preset, int minFollowers) throws CommandException {
     Integer count =
         followers == null
             ? null
-            : (Integer) Flags.integer("--followers", followers, 1, MAX_FOLLOWERS);
+            : (Integer) Flags.integer("--followers", followers, minFollowers, MAX_FOLLOWERS);
     if (topology == null) {
       DelayRange delay = DelayRange.of(minDelayMs, maxDelayMs, preset);
       return Topology.uniform(

@@ -7,6 +7,7 @@ import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ final class ClusterDataTest {
     assertThat(ClusterData.directory("none", Map.of("DATA_DIR", "a"), work, 0, 5)).isNull();
     assertThat(ClusterData.directory("b", Map.of("DATA_DIR", "none"), work, 8080, 5))
         .isEqualTo(work.resolve("b"));
-    assertThat(work).isEmptyDirectory();
+    assertThat(work.resolve("quorate-data")).doesNotExist();
   }
 
   @Test
@@ -41,5 +42,24 @@ final class ClusterDataTest {
     assertThat(ClusterData.directory(null, Map.of(), work, 8080, 5)).isEqualTo(data);
     assertThatThrownBy(() -> ClusterData.directory(null, Map.of(), work, 8080, 2))
         .hasMessageContainingAll("--followers 5", "--data-dir");
+  }
+
+  /** As after a restore, which makes only the nodes' folders. */
+  @Test
+  void givenFolderFitsOnlyAsManyNodesAsItHas(@TempDir Path work)
+      throws CommandException, IOException {
+    for (int node = 0; node < 3; node++) {
+      Files.createDirectories(work.resolve("data/node-" + node));
+    }
+
+    for (int followers : List.of(0, 1, 3)) {
+      assertThatThrownBy(() -> ClusterData.directory("data", Map.of(), work, 8080, followers))
+          .hasMessageContaining("--followers 2");
+    }
+    assertThat(ClusterData.directory("data", Map.of(), work, 9080, 2)).exists();
+    Files.delete(work.resolve("data/node-2"));
+    assertThat(ClusterData.directory("data", Map.of(), work, 9080, 2))
+        .as("a node is rebuilt")
+        .exists();
   }
 }

@@ -115,7 +115,11 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
     }
     String reason = noLeaderReason;
     if (reason != null) {
-      return List.of((removed ? Kind.REMOVED : Kind.NO_LEADER).because(reason));
+      HealthProblem problem = (removed ? Kind.REMOVED : Kind.NO_LEADER).because(reason);
+      return List.of(
+          knowsNoCluster(driver, membership)
+              ? problem.withRemedy(HealthProblem.NO_CLUSTER_REMEDY)
+              : problem);
     }
     if (leaderCutOff) {
       return List.of(
@@ -128,6 +132,11 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
         .or(() -> followingProblem().map(Kind.NOT_FOLLOWING::because))
         .stream()
         .toList();
+  }
+
+  /** Whether neither a leader nor CLUSTER_URLS has told this node of any other node. */
+  static boolean knowsNoCluster(NodeDriver driver, @Nullable Membership membership) {
+    return membership == null && driver.identity().clusterUrls().isEmpty();
   }
 
   private Optional<String> followingProblem() {

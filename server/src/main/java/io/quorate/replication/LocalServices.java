@@ -17,6 +17,7 @@ import io.quorate.peer.convergence.StoreDigest;
 import io.quorate.peer.format.ReplicationResponse;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
+import io.quorate.replication.api.HealthProblem;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.MemberDirectory;
 import io.quorate.replication.api.NodeServices;
@@ -90,7 +91,12 @@ final class LocalServices implements NodeServices {
               outcome.epochState().startVersion(),
               outcome.epochState().unclean());
       case REFUSED ->
-          new ClusterChangeResult.Refused(outcome.reason(), outcome.votes(), outcome.needed());
+          new ClusterChangeResult.Refused(
+              FollowerFacade.knowsNoCluster(driver, core.state().membership())
+                  ? outcome.reason() + "; " + HealthProblem.NO_CLUSTER_REMEDY
+                  : outcome.reason(),
+              outcome.votes(),
+              outcome.needed());
       case TIMED_OUT -> new ClusterChangeResult.TimedOut(outcome.reason());
     };
   }

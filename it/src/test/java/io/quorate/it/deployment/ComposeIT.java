@@ -22,6 +22,7 @@ import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.container.Hardening;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.PortBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -320,6 +321,28 @@ final class ComposeIT {
         .forEach(
             (service, container) ->
                 assertThat(container.getState().getExitCodeLong()).as(service).isZero());
+  }
+
+  @Test
+  @Order(5)
+  @Runs(page = INSTALL, blocks = "docker run")
+  void imageRunsASingleNode() {
+    assumeFalse(Access.isSecured(), "the manual's node is unauthenticated");
+    int port = PortBlock.next(10);
+    String name = ContainerEngine.COMPOSE_PROJECT + "-one-node";
+    try (Terminal terminal = project().terminal()) {
+      terminal
+          .replacing("127.0.0.1:808", "127.0.0.1:" + port / 10)
+          .replacing("one-node", name)
+          .replacing("quorate:latest", project().nodeImage());
+      try {
+        terminal.run(ShellBlock.of(INSTALL, "docker run"));
+        NodeClient node = new NodeClient("http://127.0.0.1:" + port);
+        Eventually.asserted(() -> assertThat(node.put("key", "value", "").status()).isEqualTo(200));
+      } finally {
+        terminal.enter("docker rm --force --volumes one-node");
+      }
+    }
   }
 
   /** The nodes are stopped, so the block's write has to wait for them. */

@@ -17,9 +17,9 @@ public record DelayRange(
   private static final String MIN_FLAG = "--min-delay-ms";
   private static final String MAX_FLAG = "--max-delay-ms";
 
-  /** The delay that nodes are started with for a topology: that of its first link. */
+  /** The delay that nodes are started with for a topology: that of its first link, if any. */
   public static DelayRange of(Topology topology) {
-    return of(topology.links().get(0));
+    return topology.links().isEmpty() ? new DelayRange(0, 0) : of(topology.links().get(0));
   }
 
   static DelayRange of(Topology.Link link) {

@@ -166,7 +166,10 @@ public final class LocalCluster implements AutoCloseable {
             "the leader had not reached all followers after "
                 + START_TIMEOUT.toSeconds()
                 + " s, output in "
-                + config.logs());
+                + config.logs()
+                + (config.data() == null
+                    ? ""
+                    : "; if the members of this cluster were ever changed, it needs its earlier ports"));
       }
     }
   }

@@ -58,6 +58,9 @@ public final class StoredMembers {
         && (stored == null || state.clusterIdentity().get().isFreshlyRestored())) {
       compareWithBackup(config, nodeUrl);
     }
+    if (stored == null && config.role() == Role.FOLLOWER && !config.expectsPeers()) {
+      LOG.info("this node waits for a leader; to run it alone, restart it with ROLE=leader");
+    }
     if (stored == null || stored.isRemoved() || state.isUninitialised()) {
       return Optional.empty();
     }

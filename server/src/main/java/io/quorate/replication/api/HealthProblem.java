@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public record HealthProblem(
     Kind kind, String detail, String remedy, boolean warning, @Nullable String follower) {
 
+  /** For a follower that knows of no cluster, and so cannot be promoted. */
+  public static final String NO_CLUSTER_REMEDY =
+      "start or reconnect its leader, or restart this node with ROLE=leader to run it alone";
+
   /** Every kind has a row in docs/operate/repair.md, and an alert. */
   public enum Kind {
     NO_LEADER(true, "start or reconnect the missing nodes; with FAILOVER=manual, promote one"),
