@@ -2,7 +2,8 @@
 #
 #   docker compose up --build               the cluster, on ports 8080 (leader) to 8085 of this machine
 #   WRITE_QUORUM=4 docker compose up        with another default quorum
-#   docker compose run --rm loadgen         measures it from inside the network; the report goes to out/
+#   docker compose run --rm loadgen --lab-experiment
+#                                           measures it from inside the network; the report goes to out/
 #   docker compose --profile metrics up     with Prometheus on port 8089 and Grafana on 8088
 #   docker compose --profile backup up      with a continuous backup; see docs/operate/backups.md
 #   docker compose run --rm tool COMMAND    runs a command, such as history or revert, beside that backup

@@ -38,6 +38,10 @@ public record Interval(double low, double high) {
     return low <= other.high && other.low <= high;
   }
 
+  public boolean contains(double value) {
+    return low <= value && value <= high;
+  }
+
   /** The interval in another unit. */
   public Interval times(double factor) {
     return new Interval(low * factor, high * factor);

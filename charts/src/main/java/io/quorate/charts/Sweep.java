@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param results one for each (load, delay, quorum, operation), all rounds together
  * @param zoneResults the same with {@code zones=}{@value #ZONES}. A list of their own, because
  *     released readers allow one result for each quorum
+ * @param ratios one for each two quorums of a load that took turns
  * @param completions one for each write quorum for which the leader reported who completed it
  * @param links one for each follower whose round trips the leader reported
  * @param staleness one for each write quorum at which it was measured
@@ -44,6 +45,7 @@ public record Sweep(
     Machine machine,
     List<Result> results,
     @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Result> zoneResults,
+    @MayBeAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY) List<QuorumRatios> ratios,
     List<Completions> completions,
     List<Link> links,
     @MayBeAbsent List<Staleness> staleness,
@@ -67,6 +69,7 @@ public record Sweep(
   public Sweep {
     command = List.copyOf(command);
     results = List.copyOf(results);
+    ratios = List.copyOf(ratios);
     completions = List.copyOf(completions);
     links = List.copyOf(links);
     staleness = List.copyOf(staleness);
@@ -421,6 +424,7 @@ public record Sweep(
         settings,
         machine,
         zoneResults,
+        List.of(),
         List.of(),
         List.of(),
         links,

@@ -129,6 +129,7 @@ public final class Sweeps {
         new Sweep.Machine("Linux 6.1.0 amd64", "17.0.15", 2, "Quorate 1.0.0, epoll", "1.0.0"),
         results,
         List.of(),
+        List.of(),
         completions(),
         links(),
         List.of(),

@@ -59,7 +59,7 @@ final class LoadFlags {
       names = "--warmup-limit",
       paramLabel = "TIME",
       description =
-          "warm-up before each load; the sweep's first takes four times as long; 0s: none (default and at most 5s, with --quick 500ms)")
+          "warm-up before each load; the sweep's first takes four times as long; 0s: none (default and at most 5s, with --quick 500ms; with --lab-experiment 500ms, after a first of 15s, or with --url until the rate is steady)")
   private @Nullable String warmupLimit;
 
   @Option(
@@ -149,8 +149,9 @@ final class LoadFlags {
     return writes != null || duration != null;
   }
 
-  Duration warmup(Duration preset) throws CommandException {
-    return warmupLimit == null ? preset : Flags.durationOrNone("--warmup-limit", warmupLimit);
+  /** Null if the user gave none. */
+  @Nullable Duration warmupLimit() throws CommandException {
+    return warmupLimit == null ? null : Flags.durationOrNone("--warmup-limit", warmupLimit);
   }
 
   int connections(SweepPreset preset) throws CommandException {

@@ -13,6 +13,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
+import io.quorate.loadgen.client.FollowerUrls;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
@@ -78,7 +79,7 @@ final class SweepCommand extends LoadCommand {
     TargetFile file = flags.targetFile();
     SweepSettings settings = file == null ? flags.settings(terminal) : flags.settings(file);
     List<NodeUrl> nodes = settings.nodes();
-    try (SweepOutput output = SweepOutput.of(context(), flags.isVerbose());
+    try (SweepOutput output = flags.output(context());
         SweepDirectory directory = SweepDirectory.at(settings.out());
         HttpClient client =
             new HttpClient(nodes == null ? CommandCredentials.NONE : flags.credentials(terminal))) {
@@ -157,7 +158,8 @@ final class SweepCommand extends LoadCommand {
             .withRoundTrips(roundTrips.roundTripsMs())
             .withZones(status.zonesWith(counted));
     SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
-    List<NodeUrl> unreachable = unreachable(status, settings, client);
+    FollowerUrls urls = FollowerUrls.find(client, leader, nodes);
+    reportUnreachable(urls.unreachable(), settings);
     directory.create();
     if (leavesOut) {
       context()
@@ -172,7 +174,7 @@ final class SweepCommand extends LoadCommand {
     output.start(plan);
     Workload workload =
         FreeKeys.choose(settings.workload(), client, leader.url(), output.context());
-    QuorateCluster cluster = new QuorateCluster(leader, delays, null, unreachable, roundTrips);
+    QuorateCluster cluster = new QuorateCluster(leader, delays, null, urls, roundTrips);
     return new SweepRun(
             new QuorateTarget(client, cluster, plan, workload, output),
             plan,
@@ -182,14 +184,11 @@ final class SweepCommand extends LoadCommand {
         .run();
   }
 
-  /** Finds the followers that the sweep cannot read from, and tells the user what that means. */
-  private List<NodeUrl> unreachable(NodeStatus leader, SweepSettings settings, HttpClient client)
+  /** Tells the user what it means that the sweep cannot read from these followers. */
+  private void reportUnreachable(List<NodeUrl> unreachable, SweepSettings settings)
       throws CommandException {
-    List<NodeUrl> urls = leader.followers().stream().map(NodeStatus.Follower::url).toList();
-    List<NodeUrl> unreachable =
-        client.isForwarding() ? urls : new StatusReader(client).unreachableFollowers(leader);
     if (unreachable.isEmpty()) {
-      return unreachable;
+      return;
     }
     if (settings.staleness()
         || (settings.mix().hasReads() && settings.mix().readFrom() != Sweep.ReadFrom.LEADER)) {
@@ -202,7 +201,6 @@ final class SweepCommand extends LoadCommand {
         .println(
             "this machine cannot reach every node, so the proof relies on the leader's comparison of digests for "
                 + unreachable);
-    return unreachable;
   }
 
   private int sweepOwnCluster(
@@ -248,7 +246,7 @@ final class SweepCommand extends LoadCommand {
                 leader,
                 LinkDelays.read(client, leader),
                 cluster,
-                List.of(),
+                FollowerUrls.DIRECT,
                 new RoundTripTracker(List.of()));
         return new SweepRun(
                 new QuorateTarget(client, target, plan, settings.workload(), output),

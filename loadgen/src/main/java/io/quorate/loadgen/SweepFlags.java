@@ -7,10 +7,13 @@ import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
+import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
+import io.quorate.loadgen.sweep.plan.WarmUpPlan;
+import io.quorate.loadgen.sweep.progress.SweepOutput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,11 +30,21 @@ final class SweepFlags {
   /** Names a running cluster. */
   private static final String LEADER = "--leader";
 
+  private static final String EXPERIMENT = "--lab-experiment";
+
   private static final int MAX_ROUNDS = 100;
   static final String DATA_DIR = "--data-dir";
 
   private static final Duration WARMUP = Duration.ofSeconds(5);
   private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
+
+  /** Six new nodes on two cores need about this long to compile their hot code. */
+  private static final WarmUpPlan EXPERIMENT_WARMUP =
+      new WarmUpPlan(Duration.ofSeconds(15), false, QUICK_WARMUP);
+
+  /** A running cluster may be warm already, or new and slowed by its disks. */
+  private static final WarmUpPlan RUNNING_EXPERIMENT_WARMUP =
+      new WarmUpPlan(Duration.ofSeconds(24), true, QUICK_WARMUP);
 
   /** With --topology, the default number of writes is what fits into this time, in steps of 100. */
   private static final double TOPOLOGY_SECONDS = 70;
@@ -59,6 +72,12 @@ final class SweepFlags {
   private @Nullable String leader;
 
   @Option(
+      names = EXPERIMENT,
+      description =
+          "the lab's experiment: 10,000 writes at each quorum, from 20 connections, to 100 keys, with delays of 0.1 to 1 ms, unless other flags say otherwise; prints only a summary, unless --verbose is given")
+  private boolean experiment;
+
+  @Option(
       names = "--quick",
       description = "measure only the loaded pass, without a baseline and with a short warm-up")
   private boolean quick;
@@ -66,7 +85,7 @@ final class SweepFlags {
   @Option(
       names = "--lab",
       description =
-          "the usual lab assignment: like --quick, with 100 writes, 10 at a time, 10 keys and delays of 0 to 1000 ms, unless other flags say otherwise")
+          "the lab's variant with long delays: like --quick, with 100 writes, 10 at a time, 10 keys and delays of 0 to 1000 ms, unless other flags say otherwise")
   private boolean lab;
 
   @Option(
@@ -142,7 +161,7 @@ final class SweepFlags {
     long writes = settings.quota().writes();
     double fitting =
         writes
-            * (quick ? QUICK_TOPOLOGY_SECONDS : TOPOLOGY_SECONDS)
+            * (quick || experiment ? QUICK_TOPOLOGY_SECONDS : TOPOLOGY_SECONDS)
             / ownPlan(settings).measuredSeconds();
     // With zones, each quorum has twice as many passes.
     long fewest = MIN_TOPOLOGY_WRITES / (ownPlan(settings).crossesZones() ? 2 : 1);
@@ -152,7 +171,7 @@ final class SweepFlags {
 
   /** The settings for another store. */
   SweepSettings settings(TargetFile file) throws CommandException {
-    SweepPreset preset = lab ? SweepPreset.LAB : SweepPreset.forOtherStore(file.topology());
+    SweepPreset preset = lab || experiment ? preset() : SweepPreset.forOtherStore(file.topology());
     return new SweepSettings(
         null,
         file.topology(),
@@ -161,7 +180,8 @@ final class SweepFlags {
         load.rate(),
         load.arrivals(),
         load.quota(preset),
-        Duration.ZERO,
+        preset.blocks(),
+        WarmUpPlan.NONE,
         load.connections(preset),
         load.mix(),
         load.workload(preset),
@@ -185,9 +205,7 @@ final class SweepFlags {
     }
     if (baseline && (noBaseline || isQuick())) {
       throw CommandException.badUsage(
-          "--baseline: got it together with "
-              + (quick ? "--quick" : lab ? "--lab" : "--no-baseline")
-              + ", takes one of the two");
+          "--baseline: got it together with " + flagWithoutBaseline() + ", takes one of the two");
     }
     Topology topology = links.read(preset().delay());
     if (quorums != null && nodes == null) {
@@ -201,7 +219,8 @@ final class SweepFlags {
         load.rate(),
         load.arrivals(),
         quota,
-        Collections.min(List.of(WARMUP, load.warmup(isQuick() ? QUICK_WARMUP : WARMUP))),
+        preset().blocks(),
+        warmUp(nodes != null),
         load.connections(preset()),
         load.mix(),
         load.workload(preset()),
@@ -214,6 +233,25 @@ final class SweepFlags {
         !noZones,
         outDirectory(),
         load.timeout());
+  }
+
+  private String flagWithoutBaseline() {
+    if (experiment) {
+      return EXPERIMENT;
+    }
+    return quick ? "--quick" : lab ? "--lab" : "--no-baseline";
+  }
+
+  private WarmUpPlan warmUp(boolean runningCluster) throws CommandException {
+    Duration limit = load.warmupLimit();
+    if (limit != null) {
+      WarmUpPlan limited = WarmUpPlan.of(Collections.min(List.of(WARMUP, limit)));
+      return experiment && runningCluster ? limited.untilSteady() : limited;
+    }
+    if (experiment) {
+      return runningCluster ? RUNNING_EXPERIMENT_WARMUP : EXPERIMENT_WARMUP;
+    }
+    return WarmUpPlan.of(isQuick() ? QUICK_WARMUP : WARMUP);
   }
 
   /** Null without --target. */
@@ -241,12 +279,19 @@ final class SweepFlags {
     }
   }
 
-  private SweepPreset preset() {
+  private SweepPreset preset() throws CommandException {
+    if (experiment && lab) {
+      throw CommandException.badUsage(
+          EXPERIMENT + ": got it together with --lab, takes one of the two");
+    }
+    if (experiment) {
+      return SweepPreset.EXPERIMENT;
+    }
     return lab ? SweepPreset.LAB : SweepPreset.DEFAULT;
   }
 
   private boolean isQuick() {
-    return quick || lab;
+    return quick || lab || experiment;
   }
 
   /** The plan for the sweep's own cluster. */
@@ -279,8 +324,8 @@ final class SweepFlags {
     return urls == null ? null : ClusterOptions.parseUrls(LEADER, urls);
   }
 
-  boolean isVerbose() {
-    return verbose;
+  SweepOutput output(CommandContext context) {
+    return experiment && !verbose ? SweepOutput.brief(context) : SweepOutput.of(context, verbose);
   }
 
   String urlFlag() {

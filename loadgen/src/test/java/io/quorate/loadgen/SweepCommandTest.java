@@ -368,6 +368,20 @@ final class SweepCommandTest {
   }
 
   @Test
+  void labExperimentIsBriefAlsoInAPipeAndComparesTheQuorumsInPairs() throws Exception {
+    assertThat(sweep("--lab-experiment", "--writes=250", "--connections=1", NO_WARMUP)).isZero();
+
+    assertThat(printed())
+        .containsPattern("(?s)further follower costs.*p95.*proof: converged.*report: ")
+        .doesNotContain("p99.9", "250 of 250");
+    Sweep sweep = SweepFile.read(directory.resolve("out/sweep.json"));
+    assertThat(sweep.results())
+        .hasSize(2)
+        .allMatch(result -> result.load() == Sweep.Load.LOADED && result.blocks() == 50);
+    assertThat(sweep.ratios()).singleElement().matches(pair -> pair.from() == 1 && pair.to() == 2);
+  }
+
+  @Test
   void usersKeyIsKeptAndKeysOfAnEarlierRunAreReused() {
     byte[] mine = {'m'};
     leader.hold(1, new Revision(1, 0), mine);

@@ -43,6 +43,9 @@ final class SweepValidator {
           String.valueOf(Sweep.ZONES));
       result(result, followers);
     }
+    for (var ratios : items("/ratios", sweep.ratios())) {
+      Expect.inRange(ratios.at + "/to", ratios.value.to(), 1, followers);
+    }
     Set<Integer> quorums = new HashSet<>();
     for (Item<Sweep.Completions> quorum : items("/completions", sweep.completions())) {
       Expect.inRange(quorum.at + "/quorum", quorum.value.quorum(), 1, followers);

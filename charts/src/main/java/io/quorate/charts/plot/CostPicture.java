@@ -9,6 +9,7 @@ import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
 import java.util.List;
 import org.jfree.chart.annotations.XYTextAnnotation;
+import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.CombinedRangeXYPlot;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.TextAnchor;
@@ -21,8 +22,13 @@ public final class CostPicture {
   /** Leaves space for the label of the highest mark. */
   private static final double HEADROOM = 1.15;
 
-  /** From a mark to its label, as a share of the scale. */
-  private static final double LABEL_DISTANCE = 0.025;
+  /** From a mark to the label on its upper left, as shares of the axes. */
+  private static final double LABEL_LEFT = 0.02;
+
+  private static final double LABEL_UP = 0.006;
+
+  /** The space for the label left of the first mark, as a share of the axis. */
+  private static final double LABEL_WIDTH = 0.14;
 
   /** The labels of more quorums would overlap. */
   private static final int MAX_LABELS = 9;
@@ -67,13 +73,17 @@ public final class CostPicture {
     if (measured.dots().size() > MAX_LABELS) {
       return panel;
     }
+    ValueAxis axis = panel.getDomainAxis();
+    double length = axis.getRange().getLength();
+    axis.setLowerBound(
+        Math.min(axis.getLowerBound(), writes.get(0).quorum() - LABEL_WIDTH * length));
     for (Curve.Dot dot : measured.dots()) {
-      Curve.Spread bar = dot.spread();
-      double y = (bar == null ? dot.y() : bar.high()) + LABEL_DISTANCE * top;
-      XYTextAnnotation label = new XYTextAnnotation(Numbers.brief(dot.y()), dot.x(), y);
+      double x = dot.x() - LABEL_LEFT * length;
+      double y = dot.y() + LABEL_UP * top;
+      XYTextAnnotation label = new XYTextAnnotation(Numbers.brief(dot.y()), x, y);
       label.setFont(Style.TICK_FONT);
       label.setPaint(measured.color());
-      label.setTextAnchor(TextAnchor.BOTTOM_CENTER);
+      label.setTextAnchor(TextAnchor.BOTTOM_RIGHT);
       panel.addAnnotation(label);
     }
     return panel;

@@ -61,6 +61,7 @@ final class Overview {
     if (!story.sentence().isEmpty()) {
       html.element("p", story.sentence(), "class", "sentence");
     }
+    Overlaps.risingMedians(sweep).ifPresent(text -> html.element("p", text));
     html.element("p", context(), "class", "lead");
     List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
     List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
@@ -72,23 +73,23 @@ final class Overview {
         "Half of the writes take less. The prediction knows only "
             + sweep.settings().topology().predictionBasis()
             + ".",
-        overlap("median", Overlaps.sentence(writes, Statistic.P50)));
+        overlap("median", Overlaps.sentence(sweep, Statistic.P50)));
     figure(
         headline.get(1),
         "The average, which a few slow writes raise.",
-        overlap("mean", Overlaps.sentence(writes, Statistic.MEAN)));
+        overlap("mean", Overlaps.sentence(sweep, Statistic.MEAN)));
     figure(
         chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
         "One write in twenty takes longer." + caveat(writes, Statistic.P95),
-        overlap("95th percentile", Overlaps.sentence(writes, Statistic.P95)));
+        overlap("95th percentile", Overlaps.sentence(sweep, Statistic.P95)));
     figure(
         chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
         "One write in a hundred takes longer." + caveat(writes, Statistic.P99),
-        overlap("99th percentile", Overlaps.sentence(writes, Statistic.P99)));
+        overlap("99th percentile", Overlaps.sentence(sweep, Statistic.P99)));
     figure(
         chart("Throughput", throughput(loaded), Numbers::grouped),
         "Confirmed writes a second under load.",
-        overlap("throughput", Overlaps.ofThroughput(loaded)));
+        overlap("throughput", Overlaps.ofThroughput(sweep)));
     figure(
         chart("Staleness", staleness(), Numbers::percent),
         "How many reads at a random follower miss a write that has just been acknowledged.",
@@ -114,11 +115,15 @@ final class Overview {
     List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
     boolean intervals =
         latency(sweep, Statistic.P50).stream().anyMatch(column -> column.interval() != null);
+    String pairing =
+        sweep.ratios().isEmpty()
+            ? ""
+            : " The quorums took turns and are compared turn by turn, so they can differ although their bars overlap.";
     return "Injected delay: "
         + Caption.network(sweep.settings().topology())
         + "."
         + (writes.isEmpty() ? "" : " " + Caption.capitalize(Caption.load(writes.get(0))) + ".")
-        + (intervals ? " Bars and ± show 95 % confidence intervals." : "");
+        + (intervals ? " Bars and ± show 95 % confidence intervals." + pairing : "");
   }
 
   private static OverviewChart chart(

@@ -21,6 +21,12 @@ final class OverviewChart {
   private static final int HEADING = 24;
   private static final int GAP = 20;
 
+  /** Leaves space for the labels beside the outermost marks. */
+  private static final int INSET = 14;
+
+  /** From a mark to its label, which clears the bar of the confidence interval. */
+  private static final int LABEL_DISTANCE = 7;
+
   /** Colours that {@code report.css} has, for a picture without a page. */
   private static final String STYLE =
       "svg{--paper:#fff;--ink:#222;--faint:#5b5b5b;--line:#d9d9d9;--measured:#0072b2;"
@@ -33,7 +39,8 @@ final class OverviewChart {
       ".story text{font:12px 'Liberation Sans',Arimo,Arial,Helvetica,sans-serif;"
           + "text-anchor:middle;fill:var(--ink)}"
           + ".story text.quorum{fill:var(--faint)}"
-          + ".story text.legend{text-anchor:start}"
+          + ".story text.legend,.story text.right{text-anchor:start}"
+          + ".story text.left{text-anchor:end}"
           + ".story .measured{fill:var(--measured);stroke:var(--measured)}"
           + ".story .predicted{fill:var(--paper);stroke:var(--predicted);stroke-width:1.6}"
           + ".story text.measured{font-weight:bold}"
@@ -144,7 +151,7 @@ final class OverviewChart {
         WIDTH, BASELINE_Y, BASELINE_Y);
     lines();
     for (int at = 0; at < columns.size(); at++) {
-      column(columns.get(at), x(at));
+      column(columns.get(at), x(at), rises(at));
     }
     return svg.toString();
   }
@@ -167,7 +174,13 @@ final class OverviewChart {
     return String.format(Locale.ROOT, "%.1f,%.1f", x, y(value));
   }
 
-  private void column(Column column, double x) {
+  /** Whether the measured curve rises from the column before this one to the column after it. */
+  private boolean rises(int at) {
+    return columns.get(Math.max(0, at - 1)).measured()
+        <= columns.get(Math.min(columns.size() - 1, at + 1)).measured();
+  }
+
+  private void column(Column column, double x, boolean rises) {
     for (double sample : column.samples()) {
       add("<circle class=\"sample\" cx=\"%.1f\" cy=\"%.1f\" r=\"2\"/>", x - GAP, y(sample));
     }
@@ -175,7 +188,7 @@ final class OverviewChart {
     add(
         "<text class=\"quorum\" x=\"%.1f\" y=\"%d\">w=%d</text>",
         x, BASELINE_Y + 18, column.quorum());
-    double topY = interval(column, x);
+    interval(column, x);
     Double predicted = column.predicted();
     boolean above = true;
     if (predicted != null) {
@@ -194,34 +207,37 @@ final class OverviewChart {
     add(
         "<circle class=\"measured\" cx=\"%.1f\" cy=\"%.1f\" r=\"4\"><title>%s</title></circle>",
         x, measuredY, formatter.apply(column.measured()) + " measured");
+    // The label takes a corner of its mark that the curve and the prediction leave free.
+    boolean over = above || measuredY + 13 > BASELINE_Y;
+    boolean left = over == rises;
     add(
-        "<text class=\"measured\" x=\"%.1f\" y=\"%.1f\">%s</text>",
-        x,
-        above || measuredY + 17 > BASELINE_Y ? Math.min(measuredY - 9, topY - 4) : measuredY + 17,
+        "<text class=\"measured %s\" x=\"%.1f\" y=\"%.1f\">%s</text>",
+        left ? "left" : "right",
+        left ? x - LABEL_DISTANCE : x + LABEL_DISTANCE,
+        over ? measuredY - 4 : measuredY + 13,
         formatter.apply(column.measured()));
   }
 
-  /** Draws the confidence interval and its larger margin, and returns the bar's upper end. */
-  private double interval(Column column, double x) {
+  /** Draws the confidence interval and its larger margin. */
+  private void interval(Column column, double x) {
     Interval interval = column.interval();
     if (interval == null) {
-      return y(column.measured());
+      return;
     }
     double low = y(interval.low());
     double high = y(interval.high());
     add(
-        "<path class=\"interval\" d=\"M%.1f %.1fh16m-8 0V%.1fm-8 0h16\"><title>%s to %s</title></path>",
-        x - 8, low, high, formatter.apply(interval.low()), formatter.apply(interval.high()));
+        "<path class=\"interval\" d=\"M%.1f %.1fh8m-4 0V%.1fm-4 0h8\"><title>%s to %s</title></path>",
+        x - 4, low, high, formatter.apply(interval.low()), formatter.apply(interval.high()));
     double margin =
         Math.max(interval.high() - column.measured(), column.measured() - interval.low());
     add(
         "<text class=\"margin\" x=\"%.1f\" y=\"%d\">±%s</text>",
         x, BASELINE_Y + 32, margin < 0.1 ? Numbers.fixed(margin, 3) : formatter.apply(margin));
-    return high;
   }
 
   private double x(int at) {
-    return WIDTH * (at + 0.5) / columns.size();
+    return INSET + (WIDTH - 2 * INSET) * (at + 0.5) / columns.size();
   }
 
   private double y(double value) {

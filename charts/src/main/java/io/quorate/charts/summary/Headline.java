@@ -1,5 +1,6 @@
 package io.quorate.charts.summary;
 
+import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -10,6 +11,8 @@ import io.quorate.charts.plot.Pictures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,9 @@ public record Headline(String sentence, @Nullable String warning) {
   /** The maximum drop between two quorums that is tolerated, as a fraction of the median. */
   private static final double MAX_DROP = 0.2;
 
+  private static final String UNKNOWN_COST =
+      "What a further follower costs cannot be told from this run.";
+
   /** The median at one quorum, in microseconds. */
   record Median(int quorum, double measured, @Nullable Double predicted) {
     double residual() {
@@ -38,36 +44,42 @@ public record Headline(String sentence, @Nullable String warning) {
     }
   }
 
+  /** The confidence intervals of the differences between medians. */
+  interface Rises {
+    /** Microseconds, from the median at one index to that at a later one; empty if unknown. */
+    Optional<Interval> between(int from, int to);
+  }
+
   /** Summarises a sweep. */
   public static Headline of(Sweep sweep) {
-    List<Median> medians = medians(sweep);
-    if (sweep.audit() != null) {
+    List<Sweep.Result> writes =
+        Pictures.lightestWrites(sweep).stream().filter(result -> result.quorum() > 0).toList();
+    List<Median> medians = writes.stream().map(result -> median(sweep, result)).toList();
+    if (sweep.audit() != null || medians.size() < 2) {
       // What the delay does not explain may be the store's own doing, and is no sign of noise.
       return new Headline(span(medians), null);
     }
-    boolean loaded =
-        Pictures.lightestWrites(sweep).stream()
-            .anyMatch(result -> result.load() == Sweep.Load.LOADED);
-    if (sweep.settings().topology().hasRealDelay()) {
-      return ofRealNetwork(medians, sweep.settings().topology());
+    Rises rises =
+        (from, to) ->
+            new Separation(sweep).latency(writes.get(from), writes.get(to), Statistic.P50);
+    boolean loaded = writes.get(0).load() == Sweep.Load.LOADED;
+    Topology topology = sweep.settings().topology();
+    if (topology.isUniform() && !topology.hasRealDelay()) {
+      return of(medians, rises, loaded);
     }
-    Headline average = of(medians, loaded);
-    String step = average.warning() == null ? step(medians, sweep.settings().topology()) : null;
-    if (step != null) {
-      return new Headline(step, null);
+    // With unequal links, an average over the quorums would be true of none of them. Real links may
+    // be equally long, so quorums that cost the same are no sign of noise.
+    boolean injected = !topology.hasRealDelay();
+    String noise = noise(medians, injected && !loaded && arePredicted(medians));
+    if (noise != null) {
+      return injected ? noisy(noise) : new Headline(span(medians), "NOISE: " + noise);
     }
-    // With unequal links, an average over the quorums would be true of none of them.
-    return sweep.settings().topology().isUniform() || average.warning() != null
-        ? average
-        : new Headline(span(medians), null);
+    return new Headline(
+        Objects.requireNonNullElse(step(medians, rises, topology), span(medians)), null);
   }
 
-  /** Real links may be equally long, so quorums that cost the same are no sign of noise. */
-  private static Headline ofRealNetwork(List<Median> medians, Topology topology) {
-    String noise = noise(medians, false);
-    String step = noise == null ? step(medians, topology) : null;
-    return new Headline(
-        step == null ? span(medians) : step, noise == null ? null : "NOISE: " + noise);
+  private static Headline noisy(String reason) {
+    return new Headline(UNKNOWN_COST, "NOISE: " + reason + REMEDY);
   }
 
   /** Names the medians of the smallest and the largest quorum. */
@@ -89,10 +101,10 @@ public record Headline(String sentence, @Nullable String warning) {
   }
 
   /**
-   * Names the largest step from one quorum to the next that needs a link slower than all before it;
-   * null if there is none.
+   * Names the largest step from one quorum to the next that needs a link slower than all before it,
+   * and is more than noise; null if there is none.
    */
-  static @Nullable String step(List<Median> medians, Topology topology) {
+  static @Nullable String step(List<Median> medians, Rises rises, Topology topology) {
     List<Topology.Link> links = topology.untilAcknowledged().fastestFirst();
     String sentence = null;
     double largestUs = 0;
@@ -105,7 +117,10 @@ public record Headline(String sentence, @Nullable String warning) {
       boolean similar =
           topology.hasRealDelay()
               && Topology.areSimilar(links.get(quorum - 2).maxMs(), link.minMs());
-      if (slower && !similar && medians.get(at - 1).quorum() == quorum - 1 && stepUs > largestUs) {
+      boolean measured =
+          medians.get(at - 1).quorum() == quorum - 1
+              && rises.between(at - 1, at).filter(rise -> rise.low() > 0).isPresent();
+      if (slower && !similar && measured && stepUs > largestUs) {
         largestUs = stepUs;
         String crossing =
             link.crossing() == null ? "wait for a link of " + link.range() : link.crossing();
@@ -134,46 +149,53 @@ public record Headline(String sentence, @Nullable String warning) {
     return lines;
   }
 
-  private static List<Median> medians(Sweep sweep) {
-    List<Median> medians = new ArrayList<>();
-    for (Sweep.Result result : Pictures.lightestWrites(sweep)) {
-      Sweep.Latency latency = result.latency();
-      if (latency != null && result.quorum() > 0) {
-        Prediction prediction = Residual.lowerBound(sweep, result);
-        medians.add(
-            new Median(
-                result.quorum(),
-                latency.p50().us(),
-                prediction == null ? null : (Double) prediction.at(Statistic.P50)));
-      }
-    }
-    return medians;
+  private static Median median(Sweep sweep, Sweep.Result result) {
+    Prediction prediction = Residual.lowerBound(sweep, result);
+    return new Median(
+        result.quorum(),
+        Objects.requireNonNull(result.latency()).p50().us(),
+        prediction == null ? null : (Double) prediction.at(Statistic.P50));
   }
 
   /**
+   * The average cost of a follower on equal links, if its interval excludes zero.
+   *
+   * @param medians at least two
    * @param loaded whether the writes also waited for each other
    */
-  static Headline of(List<Median> medians, boolean loaded) {
-    if (medians.size() < 2) {
-      return new Headline("", null);
-    }
-    boolean predicted = medians.stream().allMatch(median -> median.predicted() != null);
-    double cost = slope(medians, medians.stream().map(Median::measured).toList());
+  static Headline of(List<Median> medians, Rises rises, boolean loaded) {
+    boolean predicted = arePredicted(medians);
     String noise = noise(medians, predicted && !loaded);
     if (noise != null) {
-      return new Headline(
-          "What a further follower costs cannot be told from this run.",
-          "NOISE: " + noise + REMEDY);
+      return noisy(noise);
+    }
+    Optional<Interval> rise = rises.between(0, medians.size() - 1);
+    if (rise.isEmpty()) {
+      return new Headline(span(medians), null);
+    }
+    Median first = medians.get(0);
+    Median last = medians.get(medians.size() - 1);
+    int followers = last.quorum() - first.quorum();
+    double cost = (last.measured() - first.measured()) / followers;
+    double explained = (predictedOf(last) - predictedOf(first)) / followers;
+    double margin = margin(cost, rise.get().times(1.0 / followers), medians);
+    if (cost <= margin) {
+      // A fixed delay is the same for every quorum, so no cost need be hidden.
+      return predicted && explained == 0
+          ? new Headline(UNKNOWN_COST, null)
+          : noisy("the confidence interval of a follower's cost includes zero.");
     }
     String sentence =
-        "Each further follower costs about "
-            + Numbers.briefMs(cost)
-            + " ms at the median"
-            + (loaded ? " under load" : "");
+        String.format(
+            Locale.ROOT,
+            "Each further follower costs about %s ms at the median%s (%s to %s ms)",
+            Numbers.briefMs(cost),
+            loaded ? " under load" : "",
+            Numbers.briefMs(cost - margin),
+            Numbers.briefMs(cost + margin));
     if (!predicted) {
       return new Headline(sentence + ".", null);
     }
-    double explained = slope(medians, medians.stream().map(Headline::predictedOf).toList());
     String part =
         Math.round(explained / 10) >= Math.round(cost / 10)
             ? "all of it"
@@ -181,23 +203,25 @@ public record Headline(String sentence, @Nullable String warning) {
     return new Headline(sentence + "; the injected delay explains " + part + ".", null);
   }
 
+  /**
+   * How far the true cost may be from the measured one. Waiting for a further follower saves no
+   * time, so a median that falls shows an error of at least that size.
+   */
+  private static double margin(double cost, Interval interval, List<Median> medians) {
+    double margin = Math.max(cost - interval.low(), interval.high() - cost);
+    for (int at = 1; at < medians.size(); at++) {
+      margin = Math.max(margin, medians.get(at - 1).measured() - medians.get(at).measured());
+    }
+    return margin;
+  }
+
+  private static boolean arePredicted(List<Median> medians) {
+    return medians.stream().allMatch(median -> median.predicted() != null);
+  }
+
   private static double predictedOf(Median median) {
     Double predicted = median.predicted();
     return predicted == null ? 0 : predicted;
-  }
-
-  /** The latency increase per follower, by least squares. */
-  private static double slope(List<Median> medians, List<Double> us) {
-    double meanQuorum = medians.stream().mapToInt(Median::quorum).average().orElse(0);
-    double mean = us.stream().mapToDouble(Double::doubleValue).average().orElse(0);
-    double products = 0;
-    double squares = 0;
-    for (int at = 0; at < us.size(); at++) {
-      double deviation = medians.get(at).quorum() - meanQuorum;
-      products += deviation * (us.get(at) - mean);
-      squares += deviation * deviation;
-    }
-    return products / squares;
   }
 
   /** Why the medians are too noisy for a conclusion; null if they are not. */

@@ -5,17 +5,15 @@ import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.plot.Pictures;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
-/**
- * Says which neighbouring quorums cannot be told apart, because their confidence intervals overlap.
- */
+/** Says which quorums a run can tell apart, and which it cannot. */
 public final class Overlaps {
 
   /** Stands for a list of all pairs. */
@@ -25,16 +23,14 @@ public final class Overlaps {
   private Overlaps() {}
 
   /**
-   * One line each for the median, the p99 and the throughput, if any of their intervals overlap.
-   * The figures in which no quorums differ share a line.
+   * One line each for the median, the p99 and the throughput, if any neighbours are alike. The
+   * figures in which no quorums differ share a line.
    */
   public static List<String> lines(Sweep sweep) {
-    List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
-    List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
     Map<String, Optional<String>> sentences = new LinkedHashMap<>();
-    sentences.put("median", sentence(writes, Statistic.P50));
-    sentences.put("p99", sentence(writes, Statistic.P99));
-    sentences.put("throughput", ofThroughput(loaded));
+    sentences.put("median", sentence(sweep, Statistic.P50));
+    sentences.put("p99", sentence(sweep, Statistic.P99));
+    sentences.put("throughput", ofThroughput(sweep));
     List<String> lines = new ArrayList<>();
     sentences.forEach(
         (figure, sentence) -> ofSomePairs(sentence).ifPresent(s -> lines.add(figure + ": " + s)));
@@ -59,43 +55,58 @@ public final class Overlaps {
         : Optional.of(NONE_DIFFER + " by: " + String.join(", ", figures) + ".");
   }
 
-  /** The sentence about a latency figure. */
-  public static Optional<String> sentence(List<Sweep.Result> results, Statistic statistic) {
-    return sentence(
-        results,
-        result -> {
-          Sweep.Latency latency = result.latency();
-          return latency == null || !latency.has(statistic)
-              ? null
-              : latency.of(statistic).interval();
-        },
-        Interval::overlaps);
+  /**
+   * Names the most quorums whose medians rise by more than noise from each to the next; empty if no
+   * two do.
+   */
+  public static Optional<String> risingMedians(Sweep sweep) {
+    Separation separation = new Separation(sweep);
+    List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
+    // For each quorum, the longest such series that ends with it.
+    List<List<Integer>> series = new ArrayList<>();
+    for (int to = 0; to < writes.size(); to++) {
+      List<Integer> longest = new ArrayList<>();
+      for (int from = 0; from < to; from++) {
+        Optional<Interval> rise =
+            separation.latency(writes.get(from), writes.get(to), Statistic.P50);
+        if (rise.isPresent() && rise.get().low() > 0 && series.get(from).size() > longest.size()) {
+          longest = new ArrayList<>(series.get(from));
+        }
+      }
+      longest.add(writes.get(to).quorum());
+      series.add(longest);
+    }
+    return series.stream()
+        .filter(quorums -> quorums.size() > 1)
+        .max(Comparator.comparingInt(List::size))
+        .map(quorums -> quorums.stream().map(w -> "w=" + w).collect(Collectors.joining(" < ")))
+        .map(order -> "The medians differ by more than noise: " + order + ".");
   }
 
-  /**
-   * The sentence about throughputs. Their intervals are symmetric, so a difference has a margin of
-   * its own, which is less than the sum of the two. It errs on the wide side, because interleaved
-   * passes share their drift.
-   */
-  public static Optional<String> ofThroughput(List<Sweep.Result> results) {
+  /** The sentence about a latency figure under the lightest load. */
+  public static Optional<String> sentence(Sweep sweep, Statistic statistic) {
     return sentence(
-        results,
-        Sweep.Result::perSecondInterval,
-        (one, other) ->
-            Math.abs(one.middle() - other.middle()) <= Math.hypot(one.margin(), other.margin()));
+        Pictures.lightestWrites(sweep),
+        (from, to) -> new Separation(sweep).latency(from, to, statistic));
+  }
+
+  /** The sentence about the throughput under load. */
+  public static Optional<String> ofThroughput(Sweep sweep) {
+    return sentence(
+        Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE),
+        new Separation(sweep)::throughput);
   }
 
   /** The sentence about results in the order of their quorums; empty if no neighbours are alike. */
   private static Optional<String> sentence(
       List<Sweep.Result> results,
-      Function<Sweep.Result, @Nullable Interval> interval,
-      BiPredicate<Interval, Interval> alike) {
+      BiFunction<Sweep.Result, Sweep.Result, Optional<Interval>> difference) {
     List<String> pairs = new ArrayList<>();
     for (int at = 1; at < results.size(); at++) {
-      Interval before = interval.apply(results.get(at - 1));
-      Interval after = interval.apply(results.get(at));
-      if (before != null && after != null && alike.test(before, after)) {
-        pairs.add("w=" + results.get(at - 1).quorum() + " from w=" + results.get(at).quorum());
+      Sweep.Result from = results.get(at - 1);
+      Sweep.Result to = results.get(at);
+      if (difference.apply(from, to).filter(interval -> interval.contains(0)).isPresent()) {
+        pairs.add("w=" + from.quorum() + " from w=" + to.quorum());
       }
     }
     if (!pairs.isEmpty() && pairs.size() == results.size() - 1) {

@@ -7,6 +7,7 @@ import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Sweeps;
+import io.quorate.charts.Topology;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.SvgFile;
 import io.quorate.charts.file.SweepFile;
@@ -54,7 +55,9 @@ class ReportTest {
   @Test
   void pageStartsWithTheSummaryAndCollapsesItsTables() {
     // With the charts' contents, the search for a subsequence takes a minute.
-    String page = SVG.matcher(page(Sweeps.complete())).replaceAll("<svg>");
+    String page =
+        SVG.matcher(page(Sweeps.withIntervals(Topology.uniform(Sweeps.FOLLOWERS, 0.1, 1), 0.01)))
+            .replaceAll("<svg>");
     assertThat(page)
         .containsSubsequence(
             "class=\"sentence\">Each further follower costs about ",
@@ -206,6 +209,7 @@ class ReportTest {
             new Sweep.Machine(bad, bad, 2, bad, bad),
             sweep.results(),
             List.of(),
+            List.of(),
             List.of(new Sweep.Completions(1, List.of(new Sweep.Completion(bad, 3)))),
             List.of(new Sweep.Link(bad, 1, 1, 1, 1, 1)),
             List.of(),
@@ -263,6 +267,20 @@ class ReportTest {
             "with a wrong value in 7 keys");
     assertThat(Files.readString(out.resolve(Report.COST))).contains("Median, ms", "Mean, ms");
     assertThat(ImageIO.read(out.resolve(Report.COST_PNG).toFile()).getWidth()).isEqualTo(1520);
+  }
+
+  @Test
+  void labelsStayAtTheirPointsHoweverLongTheBarsAre() {
+    Sweep sweep = Sweeps.withIntervals(Topology.uniform(Sweeps.FOLLOWERS, 0.1, 1), 0.9);
+    Pattern markAndLabel =
+        Pattern.compile("cy=\"([\\d.]+)\" r=\"4\">.*?</circle><text [^>]* y=\"([\\d.]+)\"");
+
+    assertThat(markAndLabel.matcher(String.valueOf(Overview.standaloneSvg(sweep))).results())
+        .hasSize(2 * Sweeps.FOLLOWERS)
+        .allMatch(
+            found ->
+                Math.abs(Double.parseDouble(found.group(1)) - Double.parseDouble(found.group(2)))
+                    < 5);
   }
 
   @Test

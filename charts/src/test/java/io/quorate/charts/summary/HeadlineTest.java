@@ -2,11 +2,16 @@ package io.quorate.charts.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.charts.Interval;
+import io.quorate.charts.Sweep;
 import io.quorate.charts.Sweeps;
 import io.quorate.charts.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** One sentence states what a follower costs, or that noise hides it. */
@@ -20,18 +25,52 @@ final class HeadlineTest {
       medians.add(
           new Headline.Median(at + 1, measured[at], predicted ? (Double) PREDICTED[at] : null));
     }
-    return Headline.of(medians, false);
+    return Headline.of(medians, rises(medians, 40), false);
+  }
+
+  private static Headline.Rises rises(List<Headline.Median> medians, double marginUs) {
+    return (from, to) -> {
+      double rise = medians.get(to).measured() - medians.get(from).measured();
+      return Optional.of(new Interval(rise - marginUs, rise + marginUs));
+    };
+  }
+
+  private static @Nullable String step(List<Headline.Median> medians, Topology topology) {
+    return Headline.step(medians, rises(medians, 40), topology);
   }
 
   @Test
   void sentenceStatesWhatTheDelayExplains() {
     assertThat(of(true, 400, 630, 860, 1090, 1320).lines())
         .containsExactly(
-            "Each further follower costs about 0.23 ms at the median; the injected delay explains"
-                + " 0.20 of it.");
+            "Each further follower costs about 0.23 ms at the median (0.22 to 0.24 ms); the injected delay explains 0.20 of it.");
     assertThat(of(true, 400, 600, 800, 1000, 1200).sentence()).endsWith("explains all of it.");
-    assertThat(of(false, 400, 410, 420, 430, 440).lines())
-        .containsExactly("Each further follower costs about 0.01 ms at the median.");
+    assertThat(of(false, 400, 430, 460, 490, 520).lines())
+        .containsExactly(
+            "Each further follower costs about 0.03 ms at the median (0.02 to 0.04 ms).");
+  }
+
+  @Test
+  void costWhoseIntervalIncludesZeroIsNotStated() {
+    Headline story = of(false, 400, 410, 420, 430, 435);
+    assertThat(story.warning()).startsWith("NOISE: ").contains("includes zero");
+    assertThat(story.sentence()).contains("cannot be told");
+  }
+
+  @Test
+  void costBelowAFallOfTheMedianIsNotStated() {
+    assertThat(of(false, 5_599, 4_702, 5_464, 6_996, 6_660).sentence()).contains("cannot be told");
+  }
+
+  @Test
+  void costWithoutAnIntervalIsNotStated() {
+    assertThat(Headline.of(Sweeps.complete()).sentence()).startsWith("The median is ");
+  }
+
+  @Test
+  void stepWhoseIntervalIncludesZeroIsNotNamed() {
+    List<Headline.Median> medians = medians(2, 3);
+    assertThat(Headline.step(medians, rises(medians, 80_000), Sweeps.twoContinents())).isNull();
   }
 
   @Test
@@ -47,7 +86,7 @@ final class HeadlineTest {
   void smallDropWithAFixedDelayIsNotNoise() {
     List<Headline.Median> fixed =
         List.of(new Headline.Median(1, 5_300, 5_000.0), new Headline.Median(2, 5_290, 5_000.0));
-    assertThat(Headline.of(fixed, false).warning()).isNull();
+    assertThat(Headline.of(fixed, rises(fixed, 40), false).warning()).isNull();
   }
 
   @Test
@@ -57,7 +96,10 @@ final class HeadlineTest {
 
   @Test
   void singleQuorumGivesNoSummary() {
-    assertThat(of(true, 300).lines()).isEmpty();
+    Sweep one =
+        Sweeps.with(
+            Sweeps.complete(), Map.of("results", Sweeps.complete().results().subList(0, 3)));
+    assertThat(Headline.of(one).lines()).isEmpty();
   }
 
   private static List<Headline.Median> medians(int... quorums) {
@@ -76,9 +118,9 @@ final class HeadlineTest {
                 .map(link -> new Topology.Link(link.minMs(), link.maxMs()))
                 .toList());
 
-    assertThat(Headline.step(medians(1, 2, 3, 4, 5), Sweeps.twoContinents()))
+    assertThat(step(medians(1, 2, 3, 4, 5), Sweeps.twoContinents()))
         .isEqualTo("w=3 is the first quorum that has to cross the ocean: +78.0 ms at the median.");
-    assertThat(Headline.step(medians(2, 3), own))
+    assertThat(step(medians(2, 3), own))
         .startsWith("w=3 is the first quorum that has to wait for a link of 76 to 84 ms");
   }
 
@@ -90,7 +132,7 @@ final class HeadlineTest {
 
   @Test
   void headlineNamesNoStepThatWasNotMeasuredOrDoesNotExist() {
-    assertThat(Headline.step(medians(1, 3, 5), Sweeps.twoContinents())).isNull();
-    assertThat(Headline.step(medians(1, 2, 3), Topology.uniform(5, 5, 5))).isNull();
+    assertThat(step(medians(1, 3, 5), Sweeps.twoContinents())).isNull();
+    assertThat(step(medians(1, 2, 3), Topology.uniform(5, 5, 5))).isNull();
   }
 }

@@ -25,7 +25,9 @@ final class FirstStepsIT {
   private static final String CHOOSING = "docs/start/choosing.md";
 
   private static final String BUILD = "tar -xzf";
-  private static final String SWEEP = "./quorate sweep";
+  private static final String SWEEP = "--lab-experiment";
+  private static final String NODE = "quorate node";
+  private static final String ONE_NODE = "--followers 0";
 
   @AutoClose private final Workstation workstation;
 
@@ -58,12 +60,30 @@ final class FirstStepsIT {
 
   @Test
   @Runs(page = README, blocks = SWEEP)
-  void sweepLeavesAReport() throws IOException {
+  void labExperimentLeavesAReport() throws IOException {
     Terminal terminal = terminalInClone();
 
     terminal.run(ShellBlock.of(README, SWEEP));
 
     terminal.type("test -s out/sweep-*/report.html");
+  }
+
+  @Test
+  @Runs(
+      page = INSTALL,
+      blocks = {NODE, ONE_NODE})
+  void singleNodeConfirmsWrites() {
+    Terminal node = workstation.open().replacing("ROLE=", "PORT=" + workstation.port(1) + " ROLE=");
+    workstation.startNode(node, ShellBlock.of(INSTALL, NODE), 1);
+    workstation
+        .open()
+        .replacing(ONE_NODE, ONE_NODE + " --port " + workstation.port(0))
+        .start(ShellBlock.of(INSTALL, ONE_NODE), printed -> assertThat(printed).contains("Ctrl-C"));
+
+    for (int lastDigit = 0; lastDigit <= 1; lastDigit++) {
+      workstation.awaitReady(lastDigit);
+      assertThat(workstation.client(lastDigit).put("key", "value", "").status()).isEqualTo(200);
+    }
   }
 
   @Test

@@ -91,6 +91,7 @@ public final class LeaderSearch {
     List<NodeUrl> nodes = new ArrayList<>();
     leader.status().followers().forEach(follower -> nodes.add(follower.url()));
     nodes.removeAll(client.unverifiedFollowers(leader.status(), RESPONSE_TIMEOUT));
+    nodes.addAll(FollowerUrls.advertised(client, leader));
     nodes.add(0, leader.url());
     return nodes;
   }

@@ -53,6 +53,7 @@ public record NodeStatus(
   /**
    * One follower, as its leader sees it.
    *
+   * @param advertiseUrl where clients reach the follower; empty if the leader does not know
    * @param delayError null where the leader does not report it
    * @param roundTrip null where the leader does not report it
    * @param networkRoundTripUs without injected delay, fsync or queueing; null if not measured
@@ -61,6 +62,7 @@ public record NodeStatus(
   public record Follower(
       String id,
       @JsonDeserialize(converter = UrlParser.class) NodeUrl url,
+      @MayBeAbsent String advertiseUrl,
       String state,
       long acknowledgedVersion,
       @MayBeAbsent @JsonProperty("injected_delay_error_us") @Nullable DelayError delayError,

@@ -10,6 +10,7 @@ import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.sweep.plan.Pass;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
+import io.quorate.loadgen.sweep.plan.WarmUpPlan;
 import io.quorate.loadgen.sweep.progress.RunLine;
 import io.quorate.loadgen.sweep.store.SweepTarget;
 import io.quorate.loadgen.workload.Mix;
@@ -77,27 +78,43 @@ final class WarmUp {
     try (Traffic traffic =
         target.connect(
             full ? SweepSettings.OPENING_WORKERS : settings.connections(), settings.mix())) {
-      return run(traffic, passes, settings.openingWarmup(), "warm-up", shortens);
+      WarmUpPlan warmup = settings.warmup();
+      runner.output().step("warm-up", warmup.expectedOpeningSeconds());
+      SteadyRate rate = warmup.endsWhenSteady() ? new SteadyRate() : null;
+      return run(traffic, passes, warmup.opening(), rate, "warm-up", shortens);
     }
   }
 
   /** Runs the passes of one load in turn, on the connections that will be measured. */
   @Nullable String before(List<Pass> passes, Traffic traffic) {
-    return run(
-        traffic, passes, settings.warmup(), EnumNames.of(passes.get(0).load()) + " warm-up", false);
+    String label = EnumNames.of(passes.get(0).load()) + " warm-up";
+    Duration length = settings.warmup().eachLoad();
+    runner.output().step(label, length.toMillis() / 1e3);
+    return run(traffic, passes, length, null, label, false);
   }
 
+  /**
+   * @param rate ends the run early once it is steady; null to use the whole length
+   */
   private @Nullable String run(
-      Traffic traffic, List<Pass> passes, Duration length, String label, boolean shortensDelay) {
-    runner.output().step(label, length.toMillis() / 1e3);
+      Traffic traffic,
+      List<Pass> passes,
+      Duration length,
+      @Nullable SteadyRate rate,
+      String label,
+      boolean shortensDelay) {
     PassRecording recording = new PassRecording();
     // The turns share a schedule, but none inherits a backlog.
     ResumableSchedule schedule = runner.schedule(passes.get(0), length.plus(settings.timeout()));
     long startNanos = System.nanoTime();
     String cutShort = null;
     for (int turn = 0; cutShort == null; turn++) {
-      long leftNanos = length.toNanos() - (System.nanoTime() - startNanos);
-      if (leftNanos <= 0) {
+      long elapsedNanos = System.nanoTime() - startNanos;
+      if (rate != null && turn % passes.size() == 0) {
+        rate.record(elapsedNanos / 1e9, recording.count());
+      }
+      long leftNanos = length.toNanos() - elapsedNanos;
+      if (leftNanos <= 0 || (rate != null && rate.isSteady())) {
         break;
       }
       Pass pass = passes.get(turn % passes.size());

@@ -39,6 +39,7 @@ final class NodeStatusTest {
             new NodeStatus.Follower(
                 "b:2",
                 new NodeUrl("b", 2),
+                "",
                 "probing",
                 0,
                 new NodeStatus.DelayError(12, 3.5, 70, 81),

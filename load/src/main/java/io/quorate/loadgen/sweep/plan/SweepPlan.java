@@ -27,13 +27,8 @@ public record SweepPlan(
     int maxBlocks,
     double checkSeconds) {
 
-  /**
-   * Many short blocks spread a disturbance over all passes. But with many connections, each block
-   * begins with a burst.
-   */
+  /** Many short blocks spread a disturbance over all passes. */
   private static final int MAX_LIGHT_BLOCKS = 50;
-
-  private static final int MAX_BLOCKS = 20;
 
   /** Fewer blocks would give uselessly wide confidence intervals. */
   private static final int MIN_BLOCKS = 4;
@@ -104,7 +99,10 @@ public record SweepPlan(
     } else {
       possible = seconds(slowest) / (MIN_WRITES_PER_CONNECTION * latencySeconds(slowest));
     }
-    long max = Math.min(load == Sweep.Load.LIGHT ? MAX_LIGHT_BLOCKS : MAX_BLOCKS, quota.writes());
+    long max =
+        Math.min(
+            load == Sweep.Load.LIGHT ? MAX_LIGHT_BLOCKS : settings.maxLoadedBlocks(),
+            quota.writes());
     return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) Math.min(max, maxBlocks), possible);
   }
 
@@ -143,9 +141,9 @@ public record SweepPlan(
   }
 
   private double secondsWithinQuota() {
-    double warmUps = settings.openingWarmup().toMillis() / 1e3;
+    double warmUps = settings.warmup().expectedOpeningSeconds();
     for (Sweep.Load load : settings.loads()) {
-      warmUps += settings.rounds() * settings.warmup().toMillis() / 1e3;
+      warmUps += settings.rounds() * settings.warmup().eachLoad().toMillis() / 1e3;
       warmUps +=
           settings.rounds()
               * blocks(load)

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param rate requests per second of an open loop; null exactly when the loop is closed
  * @param arrivals null exactly when the loop is closed
  * @param quota of the measured part of each pass
- * @param warmup how long each load runs before it is measured
+ * @param maxLoadedBlocks into how many blocks a loaded or open pass may be divided
  * @param connections of the loaded passes, or of the open ones
  * @param baseline whether there are passes without injected delay; null: only on our own cluster
  * @param quick whether to leave out the light passes
@@ -41,7 +41,8 @@ public record SweepSettings(
     @Nullable Double rate,
     Sweep.@Nullable Arrivals arrivals,
     Quota quota,
-    Duration warmup,
+    int maxLoadedBlocks,
+    WarmUpPlan warmup,
     int connections,
     Mix mix,
     Workload workload,
@@ -57,8 +58,6 @@ public record SweepSettings(
 
   /** Connections of the first warm-up, if it runs at full speed. */
   public static final int OPENING_WORKERS = 20;
-
-  private static final int OPENING_WARMUP_FACTOR = 4;
 
   /** Whether the first warm-up may load the cluster with more than the sweep itself does. */
   public boolean opensAtFullSpeed() {
@@ -94,25 +93,18 @@ public record SweepSettings(
     return wanted && injectsDelay;
   }
 
-  /**
-   * How long all nodes are warmed up before the first load, so that they compile their hot code.
-   */
-  public Duration openingWarmup() {
-    return warmup.multipliedBy(OPENING_WARMUP_FACTOR);
-  }
-
   /** How the nodes are warmed up, as text. */
   public String describeWarmup() {
-    return warmup.isZero()
+    return warmup.opening().isZero()
         ? "none"
         : "first "
             + (opensAtFullSpeed()
                 ? "a closed loop of " + OPENING_WORKERS + " connections"
                 : "the measured load")
-            + " for "
-            + Durations.format(openingWarmup())
+            + (warmup.endsWhenSteady() ? " until its rate is steady, for at most " : " for ")
+            + Durations.format(warmup.opening())
             + ", then each load for "
-            + Durations.format(warmup)
+            + Durations.format(warmup.eachLoad())
             + " before it is measured, all quorums in turn";
   }
 }

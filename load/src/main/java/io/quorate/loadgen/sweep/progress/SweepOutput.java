@@ -17,7 +17,9 @@ public final class SweepOutput implements AutoCloseable {
   private final CommandContext context;
   private final ProgressLine details;
 
-  /** Null if the output is verbose. */
+  private final boolean brief;
+
+  /** Null unless the output is brief and goes to a terminal. */
   private final @Nullable BarScreen screen;
 
   private ObjDoubleConsumer<String> listener = (label, seconds) -> {};
@@ -28,23 +30,28 @@ public final class SweepOutput implements AutoCloseable {
 
   private double doneSeconds;
 
-  private SweepOutput(CommandContext context, ProgressLine details, @Nullable BarScreen screen) {
+  private SweepOutput(CommandContext context, boolean brief, @Nullable BarScreen screen) {
     this.context = context;
-    this.details = details;
+    this.brief = brief;
+    this.details =
+        brief ? ProgressLine.silent() : new ProgressLine(context.out(), context.terminal());
     this.screen = screen;
   }
 
   /** Brief on a terminal, unless the user wants it verbose. */
   public static SweepOutput of(CommandContext context, boolean verbose) {
-    if (verbose || !context.terminal()) {
-      return new SweepOutput(context, new ProgressLine(context.out(), context.terminal()), null);
+    return verbose || !context.terminal() ? new SweepOutput(context, false, null) : brief(context);
+  }
+
+  /** Brief also in a file or pipe, where there is no bar. */
+  public static SweepOutput brief(CommandContext context) {
+    if (!context.terminal()) {
+      return new SweepOutput(context, true, null);
     }
     BarScreen screen = new BarScreen(context.out(), Screen.measure().columns());
     PrintStream out = new PrintStream(screen, true, StandardCharsets.UTF_8);
     return new SweepOutput(
-        new CommandContext(out, true, context.stop(), context.nodeCommand()),
-        ProgressLine.silent(),
-        screen);
+        new CommandContext(out, true, context.stop(), context.nodeCommand()), true, screen);
   }
 
   /** The command's context, with an output that does not garble the bar. */
@@ -58,7 +65,7 @@ public final class SweepOutput implements AutoCloseable {
   }
 
   public boolean isBrief() {
-    return screen != null;
+    return brief;
   }
 
   public int columns() {
@@ -98,10 +105,10 @@ public final class SweepOutput implements AutoCloseable {
 
   /** Prints a line in either mode and unbroken, as a command or a path must be. */
   public void print(String line) {
-    if (screen == null) {
-      details.print(line);
-    } else {
+    if (brief) {
       context.out().println(line);
+    } else {
+      details.print(line);
     }
   }
 

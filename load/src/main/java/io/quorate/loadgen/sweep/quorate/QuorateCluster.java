@@ -1,6 +1,7 @@
 package io.quorate.loadgen.sweep.quorate;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.client.FollowerUrls;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
@@ -16,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param leader with its status before the sweep
  * @param delays the leader's own, which the sweep restores
  * @param ownCluster null unless the sweep started the cluster
- * @param unreachable the streaming followers that the sweep cannot read from
  * @param roundTrips tracks no link of the sweep's own cluster
  */
 public record QuorateCluster(
     LeaderSearch.Found leader,
     LinkDelays delays,
     @Nullable LocalCluster ownCluster,
-    List<NodeUrl> unreachable,
+    FollowerUrls urls,
     RoundTripTracker roundTrips) {
 
   /** The leader, then the followers whose keys can be read. */
@@ -31,14 +31,14 @@ public record QuorateCluster(
     List<ListedReplica> replicas = new ArrayList<>();
     replicas.add(new ListedReplica(client, leader.url(), "leader", prefix));
     for (NodeStatus.Follower follower : leader.status().streamingFollowers()) {
-      if (!unreachable.contains(follower.url())) {
-        replicas.add(new ListedReplica(client, follower.url(), follower.id(), prefix));
+      if (!urls.unreachable().contains(follower.url())) {
+        replicas.add(new ListedReplica(client, urls.of(follower), follower.id(), prefix));
       }
     }
     return replicas;
   }
 
   List<NodeUrl> followers() {
-    return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();
+    return leader.status().followers().stream().map(urls::of).toList();
   }
 }

@@ -180,7 +180,7 @@ public final class QuorateTarget implements SweepTarget {
   @Override
   public Sweep.@Nullable Proof prove() {
     return new ReplicaVerifier(client, log, ReplicaVerifier.CONVERGENCE_TIMEOUT)
-        .check(leader, cluster.followers(), cluster.unreachable(), stop);
+        .check(leader, cluster.followers(), cluster.urls().unreachable(), stop);
   }
 
   @Override

@@ -3,18 +3,30 @@ package io.quorate.loadgen.sweep.report;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.summary.Headline;
+import io.quorate.charts.summary.Overlaps;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The end of a sweep on a terminal: one table, whatever went wrong, the proof and the headline. */
+/** The end of a sweep in brief: the headline, one table, whatever went wrong, and the proof. */
 final class BriefSummary {
   private BriefSummary() {}
+
+  /** The headline, and the quorums whose medians differ. */
+  static List<String> conclusions(Sweep sweep) {
+    List<String> lines = new ArrayList<>(Headline.of(sweep).lines());
+    Overlaps.risingMedians(sweep).ifPresent(lines::add);
+    return lines;
+  }
 
   /** The arguments are those of {@link SweepReport#end}, and the terminal's width. */
   static List<String> lines(
       Sweep sweep, @Nullable String cutShort, List<String> failures, int columns) {
-    List<String> lines = new ArrayList<>(BriefTable.lines(sweep, columns));
+    List<String> lines = new ArrayList<>(conclusions(sweep));
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
+    lines.addAll(BriefTable.lines(sweep, columns));
     if (!lines.isEmpty() && !lines.get(lines.size() - 1).isEmpty()) {
       lines.add("");
     }
@@ -37,7 +49,6 @@ final class BriefSummary {
               + Numbers.count(proof.nodes(), "node"));
       proof.problems().forEach(problem -> lines.add("  " + problem));
     }
-    lines.addAll(Headline.of(sweep).lines());
     return lines;
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.plot.Caption;
-import io.quorate.charts.summary.Headline;
 import io.quorate.charts.summary.Overlaps;
 import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ResidualTable;
@@ -21,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +133,8 @@ public final class SweepReport {
     out.println();
     for (List<String> table :
         List.of(
+            Stream.concat(BriefSummary.conclusions(sweep).stream(), Overlaps.lines(sweep).stream())
+                .toList(),
             sweep.hasOnlyVerdicts() ? List.<String>of() : ResultTable.lines(sweep),
             predictionBasis(sweep.settings().topology()),
             ResidualTable.lines(sweep),
@@ -156,8 +158,6 @@ public final class SweepReport {
     }
     directory.writeReport(sweep);
     out.println("results in " + directory);
-    Overlaps.lines(sweep).forEach(out::println);
-    Headline.of(sweep).lines().forEach(out::println);
     return sweep;
   }
 
@@ -207,6 +207,7 @@ public final class SweepReport {
         machine,
         all.stream().filter(result -> result.zones() == null).toList(),
         all.stream().filter(result -> result.zones() != null).toList(),
+        results.ratios(),
         findings.completions(),
         findings.links(),
         staleness,

@@ -1,12 +1,15 @@
 package io.quorate.loadgen.sweep.report;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.QuorumRatios;
+import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.sweep.plan.Pass;
 import io.quorate.loadgen.sweep.plan.SweepSettings;
 import io.quorate.loadgen.sweep.statistics.Block;
 import io.quorate.loadgen.sweep.statistics.Confidence;
 import io.quorate.loadgen.sweep.statistics.Figures;
+import io.quorate.loadgen.sweep.statistics.PairedBlocks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -68,6 +71,53 @@ final class SweepResults {
             .thenComparing(Sweep.Result::delay)
             .thenComparingInt(Sweep.Result::quorum));
     return results;
+  }
+
+  /**
+   * Compares each two quorums of a load. A round with a single block for each pass took no turns,
+   * and is left out.
+   */
+  List<QuorumRatios> ratios() {
+    List<QuorumRatios> ratios = new ArrayList<>();
+    for (Sweep.Load load : settings.loads()) {
+      TreeMap<Integer, Map<Integer, PassOutcome>> byQuorum = new TreeMap<>();
+      for (Map<Integer, PassOutcome> byRound : passes.values()) {
+        Pass pass = byRound.values().iterator().next().pass();
+        if (pass.load() == load && pass.delay() == Sweep.Delay.INJECTED && pass.zones() == 1) {
+          byQuorum.put(pass.quorum(), byRound);
+        }
+      }
+      for (var from : byQuorum.entrySet()) {
+        for (var to : byQuorum.tailMap(from.getKey(), false).entrySet()) {
+          PairedBlocks blocks = pair(from.getValue(), to.getValue());
+          if (blocks.isComparable()) {
+            ratios.add(
+                new QuorumRatios(
+                    load,
+                    from.getKey(),
+                    to.getKey(),
+                    blocks.ofLatency(Statistic.MEAN),
+                    blocks.ofLatency(Statistic.P50),
+                    blocks.ofLatency(Statistic.P95),
+                    blocks.ofLatency(Statistic.P99),
+                    load == Sweep.Load.OPEN ? null : blocks.ofThroughput()));
+          }
+        }
+      }
+    }
+    return ratios;
+  }
+
+  private static PairedBlocks pair(Map<Integer, PassOutcome> from, Map<Integer, PassOutcome> to) {
+    PairedBlocks blocks = new PairedBlocks();
+    from.forEach(
+        (round, first) -> {
+          PassOutcome second = to.get(round);
+          if (second != null && first.writes().blocks().size() > 1) {
+            blocks.add(first.writes().blocks(), second.writes().blocks());
+          }
+        });
+    return blocks;
   }
 
   private Sweep.Result result(List<PassOutcome> rounds, Sweep.Operation operation) {

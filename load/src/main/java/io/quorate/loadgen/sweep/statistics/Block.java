@@ -57,6 +57,16 @@ public final class Block {
     return last < 0 ? 0 : counts[last];
   }
 
+  /** The latency that this share of the block's requests does not exceed. Needs a request. */
+  long quantileNanos(double share) {
+    int found = Arrays.binarySearch(counts, (long) Math.ceil(share * count()));
+    return values[found >= 0 ? found : -found - 1];
+  }
+
+  double meanNanos() {
+    return meanNanos;
+  }
+
   double sumNanos() {
     return meanNanos * count();
   }

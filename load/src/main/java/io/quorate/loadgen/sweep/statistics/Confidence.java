@@ -24,7 +24,7 @@ public final class Confidence {
     12.71, 4.30, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23
   };
 
-  private static final int BATCHES = 10;
+  static final int BATCHES = 10;
 
   private final List<Block> blocks;
   private final Histogram all;
@@ -97,12 +97,17 @@ public final class Confidence {
 
   /** Takes the sums of this many runs of consecutive deviations as independent. */
   private static double marginOfSum(double[] deviations, int batches) {
+    return student(batches - 1L) * errorOfSum(deviations, batches);
+  }
+
+  /** The standard error of the sum of these deviations from their mean, by batches. */
+  static double errorOfSum(double[] deviations, int batches) {
     double[] sums = new double[batches];
     for (int at = 0; at < deviations.length; at++) {
       sums[(int) ((long) at * batches / deviations.length)] += deviations[at];
     }
     double squares = Arrays.stream(sums).map(sum -> sum * sum).sum();
-    return student(batches - 1L) * Math.sqrt(squares * batches / (batches - 1));
+    return Math.sqrt(squares * batches / (batches - 1));
   }
 
   private double independentMargin(double deviation) {

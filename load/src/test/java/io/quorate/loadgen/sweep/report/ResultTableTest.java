@@ -213,6 +213,7 @@ final class ResultTableTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             null,
             List.of(),
             null,

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.sweep;
+
+import org.jspecify.annotations.NullMarked;
