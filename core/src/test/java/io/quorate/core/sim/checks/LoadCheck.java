@@ -73,6 +73,9 @@ public final class LoadCheck implements Observer {
    */
   private long caughtUpNanos;
 
+  /** Until this time, the leader cannot know that the readers have narrowed its links. */
+  private long narrowedUntilNanos;
+
   private long confirmedBulkBytes;
 
   /**
@@ -99,6 +102,7 @@ public final class LoadCheck implements Observer {
   }
 
   public void onReadersStarted() {
+    narrowedUntilNanos = nowNanos() + TIMEOUT_NANOS / 2;
     caughtUpNanos = Math.max(caughtUpNanos, nowNanos() + catchUpNanos());
   }
 
@@ -269,7 +273,8 @@ public final class LoadCheck implements Observer {
             (nowNanos() - request.sentNanos) / Plan.MILLI,
             failure);
     world.trace(() -> description);
-    if (isTimely(sender, arrival.aheadBytes(), arrival.timeoutNanos())) {
+    long aheadBytes = arrival.aheadBytes() + burstBytesBehind(request);
+    if (isTimely(sender, aheadBytes, arrival.timeoutNanos())) {
       throw new InvariantViolation(Invariant.LOAD_FAILS_NO_TIMELY_WRITE, description);
     } else if (isProtected(request)) {
       throw new InvariantViolation(
@@ -277,6 +282,22 @@ public final class LoadCheck implements Observer {
           description);
     }
     world.events.record(SimEvent.FAILED_BEYOND_CAPACITY);
+  }
+
+  /**
+   * A follower acknowledges a batch as a whole. So a write in the burst that meets a narrowed link
+   * also waits for the later writes of its batch.
+   */
+  private long burstBytesBehind(ClientRequest request) {
+    ClientWrite write = request.appended;
+    if (write == null || request.sentNanos >= narrowedUntilNanos) {
+      return 0;
+    }
+    long bytes = 0;
+    for (long version = write.revision.version() + 1; version <= ledger.appended(); version++) {
+      bytes += ledger.get(version).sizeBytes;
+    }
+    return Math.min(bytes, Capacity.MAX_BATCH_BYTES);
   }
 
   private long nowNanos() {

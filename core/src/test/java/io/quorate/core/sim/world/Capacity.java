@@ -22,6 +22,9 @@ public record Capacity(
     long diskBytes,
     long diskStepBytes) {
 
+  /** A batch takes no further write beyond this size. */
+  public static final long MAX_BATCH_BYTES = 1 << 20;
+
   /** How long this many bytes of writes take at the pace. */
   public long nanosFor(long bytes) {
     return bytes * Plan.LINK_TIMEOUT_NANOS / paceBytes;

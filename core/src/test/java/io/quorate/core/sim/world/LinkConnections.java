@@ -23,9 +23,6 @@ final class LinkConnections {
     SNAPSHOT
   }
 
-  /** A batch takes no further write beyond this size. */
-  static final long MAX_BATCH_BYTES = 1 << 20;
-
   /** Of a distant link. */
   private static final int MAX_BATCHES_IN_FLIGHT = 8;
 
@@ -169,7 +166,8 @@ final class LinkConnections {
     }
     return capacity.pipelines()
         && data.inFlight.size() < MAX_BATCHES_IN_FLIGHT
-        && data.inFlight.stream().mapToLong(each -> each.bytes).sum() < 2 * MAX_BATCH_BYTES;
+        && data.inFlight.stream().mapToLong(each -> each.bytes).sum()
+            < 2 * Capacity.MAX_BATCH_BYTES;
   }
 
   /** Drops the appends and chunks in flight. */

@@ -359,7 +359,7 @@ public final class SimLink {
     if (connections != null && !connections.takesBatch()) {
       return;
     }
-    long freeBytes = connections == null ? Long.MAX_VALUE : LinkConnections.MAX_BATCH_BYTES;
+    long freeBytes = connections == null ? Long.MAX_VALUE : Capacity.MAX_BATCH_BYTES;
     ProcessIdentity receiver = process;
     Leader leader = Cores.leaderOrNull(owner.node());
     List<Mutation> batch = new ArrayList<>();
