@@ -8,6 +8,7 @@ import io.quorate.charts.file.UnusableSweepException;
 import io.quorate.charts.json.Json;
 import io.quorate.charts.report.VerdictTable;
 import io.quorate.command.CommandException;
+import io.quorate.command.FileProblem;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.flags.Flags;
@@ -174,7 +175,8 @@ final class CompareCommand extends LoadCommand {
     try {
       table.write(directory);
     } catch (IOException failed) {
-      throw CommandException.failed("cannot write " + directory + ": " + failed);
+      throw CommandException.failed(
+          "cannot write " + directory + ": " + FileProblem.describe(failed));
     }
     context()
         .out()
@@ -195,7 +197,8 @@ final class CompareCommand extends LoadCommand {
       List<String> names = comparison.write(directory);
       context().out().println(names.size() + " charts in " + directory);
     } catch (IOException failed) {
-      throw CommandException.failed("cannot write " + directory + ": " + failed);
+      throw CommandException.failed(
+          "cannot write " + directory + ": " + FileProblem.describe(failed));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.checker.external.Corrections;
 import io.quorate.checker.external.RouteFinder;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.FileProblem;
 import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
@@ -118,7 +119,12 @@ final class TargetCommand extends LoadCommand {
               + CommandTemplate.forShell(List.of(target.toString())));
       return ExitStatus.OK;
     } catch (IOException failed) {
-      throw CommandException.failed("cannot write " + directory + ": " + failed);
+      throw CommandException.failed(
+          "cannot write "
+              + directory
+              + ": "
+              + FileProblem.describe(failed)
+              + "; name another directory with --out");
     }
   }
 }

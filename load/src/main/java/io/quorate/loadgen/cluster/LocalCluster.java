@@ -2,6 +2,7 @@ package io.quorate.loadgen.cluster;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.command.FileProblem;
 import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
@@ -102,7 +103,8 @@ public final class LocalCluster implements AutoCloseable {
         Files.createDirectories(config.data());
       }
     } catch (IOException failed) {
-      throw CommandException.failed("cannot create a directory of the cluster: " + failed);
+      throw CommandException.failed(
+          "cannot create a directory of the cluster: " + FileProblem.describe(failed));
     }
     Map<String, String> followerVariables =
         new HashMap<>(config.data() == null ? Map.of() : settings());

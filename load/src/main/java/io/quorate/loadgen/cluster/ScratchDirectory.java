@@ -1,11 +1,13 @@
 package io.quorate.loadgen.cluster;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.FileProblem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A new directory for the data of a local cluster. Closing deletes it. */
@@ -23,7 +25,9 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
       return new ScratchDirectory(Files.createTempDirectory(parent.toAbsolutePath(), prefix));
     } catch (IOException failed) {
       throw CommandException.flag(
-          flag, parent.toString(), "a directory in which files can be created: " + failed);
+          flag,
+          parent.toString(),
+          "a directory in which files can be created: " + FileProblem.describe(failed));
     }
   }
 
@@ -33,7 +37,10 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
       return Files.createTempDirectory(prefix);
     } catch (IOException failed) {
       throw CommandException.failed(
-          "cannot create a directory for the nodes' " + content + ": " + failed);
+          "cannot create a directory for the nodes' "
+              + content
+              + ": "
+              + FileProblem.describe(failed));
     }
   }
 
@@ -43,9 +50,16 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
-    } catch (IOException | UncheckedIOException failed) {
-      throw CommandException.failed("cannot delete " + directory + ": " + failed);
+    } catch (IOException failed) {
+      throw cannotDelete(directory, failed);
+    } catch (UncheckedIOException failed) {
+      throw cannotDelete(directory, Objects.requireNonNull(failed.getCause()));
     }
+  }
+
+  private static CommandException cannotDelete(Path directory, IOException failure) {
+    return CommandException.failed(
+        "cannot delete " + directory + ": " + FileProblem.describe(failure));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.quorate.charts.json.Json;
 import io.quorate.charts.report.FailureReport;
 import io.quorate.charts.report.Report;
 import io.quorate.command.CommandException;
+import io.quorate.command.FileProblem;
 import io.quorate.command.SavedFile;
 import io.quorate.loadgen.sweep.statistics.Block;
 import java.io.ByteArrayOutputStream;
@@ -60,7 +61,8 @@ public final class SweepDirectory implements AutoCloseable {
         return new SweepDirectory(path);
       }
     } catch (IOException failed) {
-      throw CommandException.flag(FLAG, path.toString(), "a directory that can be read: " + failed);
+      throw CommandException.flag(
+          FLAG, path.toString(), "a directory that can be read: " + FileProblem.describe(failed));
     }
     boolean earlier = Files.exists(path.resolve(SweepFile.NAME));
     throw CommandException.flag(
@@ -82,7 +84,9 @@ public final class SweepDirectory implements AutoCloseable {
       Files.deleteIfExists(path.resolve(FailureReport.REASON));
     } catch (IOException failed) {
       throw CommandException.flag(
-          FLAG, path.toString(), "a directory that can be created: " + failed);
+          FLAG,
+          path.toString(),
+          "a directory that can be created: " + FileProblem.describe(failed));
     }
   }
 
@@ -143,7 +147,7 @@ public final class SweepDirectory implements AutoCloseable {
           .put("directory", path.toString())
           .toString();
     } catch (IOException failed) {
-      throw CommandException.failed("cannot read " + file + ": " + failed);
+      throw CommandException.failed("cannot read " + file + ": " + FileProblem.describe(failed));
     }
   }
 
@@ -158,6 +162,6 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   private static CommandException cannotWrite(Path file, IOException failed) {
-    return CommandException.failed("cannot write " + file + ": " + failed);
+    return CommandException.failed("cannot write " + file + ": " + FileProblem.describe(failed));
   }
 }
