@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,6 +45,13 @@ final class ComposeFile {
   private final Variables variables;
 
   private final SourceCheck check;
+  private final StandIns standIns;
+
+  /** For each service, the files of variables that it gets, with stand-ins in their places. */
+  private final Map<String, List<Path>> envFiles = new LinkedHashMap<>();
+
+  /** The services for which those differ from the files that they name. */
+  private final Set<String> withStandIns = new LinkedHashSet<>();
 
   /** The services whose variables or labels are in a refused file, which was not read. */
   final Map<String, CommandException> refusals = new LinkedHashMap<>();
@@ -56,7 +65,8 @@ final class ComposeFile {
   /**
    * @param file the main file, which messages name and relative paths start from
    */
-  ComposeFile(Path file, Variables variables, SourceCheck check) {
+  ComposeFile(Path file, Variables variables, SourceCheck check, StandIns standIns) {
+    this.standIns = standIns;
     this.file = file;
     this.variables = variables;
     this.check = check;
@@ -134,11 +144,28 @@ final class ComposeFile {
   private List<Path> variableFiles(String name, Map<?, ?> service, Path source) throws IOException {
     try {
       checkedFiles(service.get("label_file"), source);
-      return checkedFiles(service.get("env_file"), source);
+      List<Path> named = checkedFiles(service.get("env_file"), source);
+      List<Path> files = new ArrayList<>();
+      for (Path each : named) {
+        standIns.forRequired(each).ifPresent(files::add);
+      }
+      envFiles.computeIfAbsent(name, first -> new ArrayList<>()).addAll(files);
+      if (!files.equals(named)) {
+        withStandIns.add(name);
+      }
+      return files;
     } catch (CommandException refused) {
       refusals.putIfAbsent(name, refused);
       return List.of();
     }
+  }
+
+  /** The files of variables of each service that needs a stand-in, and has no refused file. */
+  Map<String, List<Path>> replacedFiles() {
+    Map<String, List<Path>> replaced = new LinkedHashMap<>(envFiles);
+    replaced.keySet().retainAll(withStandIns);
+    replaced.keySet().removeAll(refusals.keySet());
+    return replaced;
   }
 
   private List<Path> checkedFiles(@Nullable Object entries, Path source)

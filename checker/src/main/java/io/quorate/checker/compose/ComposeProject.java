@@ -27,6 +27,8 @@ public final class ComposeProject {
   private static final List<String> NAMES =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
+  private static final int MAX_ERROR_CHARS = 300;
+
   /** The main file comes first. */
   public final List<Path> files;
 
@@ -40,38 +42,51 @@ public final class ComposeProject {
   private final Map<String, String> environment;
   private final SourceCheck check;
   private final Map<String, CommandException> refusals;
+  private final StandIns standIns;
+  private final Map<String, List<Path>> replacedFiles;
 
   /** Has Compose read a file, or the files that it would use in a directory. */
   public static ComposeProject read(
       Path given, ComposeProgram compose, Map<String, String> environment, SourceCheck check)
       throws CommandException {
-    return new ComposeProject(given, compose, environment, check);
+    return new ComposeProject(given, compose, environment, check, StandIns.none());
+  }
+
+  /** The same with {@link StandIns}, for a caller that runs only the {@link #merged} file. */
+  public static ComposeProject readWithStandIns(
+      Path given, ComposeProgram compose, Map<String, String> environment, SourceCheck check)
+      throws CommandException {
+    return new ComposeProject(given, compose, environment, check, new StandIns(true, check));
   }
 
   /** Approximates the services without running Compose, to tell a store from other projects. */
   public static ComposeProject preview(
       Path given, Map<String, String> environment, SourceCheck check) throws CommandException {
-    return new ComposeProject(given, null, environment, check);
+    return new ComposeProject(given, null, environment, check, StandIns.none());
   }
 
   private ComposeProject(
       Path given,
       @Nullable ComposeProgram compose,
       Map<String, String> environment,
-      SourceCheck check)
+      SourceCheck check,
+      StandIns standIns)
       throws CommandException {
+    this.standIns = standIns;
     this.environment = environment;
     this.check = check;
-    dotEnv = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
+    Path usual = Files.isDirectory(given) ? given.resolve(".env") : given.resolveSibling(".env");
     program = compose == null ? ComposeProgram.PLUGIN : compose.words();
     try {
-      check.checkPath(dotEnv);
+      check.checkPath(usual);
+      dotEnv = standIns.forOptional(usual);
       Variables variables = withDotEnv(environment);
       files = locate(given, variables.values());
       Path main = files.get(0);
       check.checkPath(main.resolveSibling(".env"));
       ComposeFile file = parse(variables);
       refusals = file.refusals;
+      replacedFiles = file.replacedFiles();
       List<Service> unmerged = file.services();
       if (!refusals.isEmpty()) {
         checkFilesOf(likelyNodes(unmerged));
@@ -80,8 +95,10 @@ public final class ComposeProject {
         config = Map.of();
         services = unmerged;
       } else {
-        config = ComposeYaml.parse(main, merge(compose), check).get(0);
-        file = new ComposeFile(main, variables, SourceCheck.NONE);
+        ComposeProgram reader =
+            dotEnv.equals(usual) ? compose : compose.with("--env-file", dotEnv.toString());
+        config = ComposeYaml.parse(main, merge(compose, reader), check).get(0);
+        file = new ComposeFile(main, variables, SourceCheck.NONE, StandIns.none());
         file.add(main, config);
         services = file.services();
       }
@@ -101,7 +118,7 @@ public final class ComposeProject {
   }
 
   private ComposeFile parse(Variables variables) throws CommandException, IOException {
-    ComposeFile file = new ComposeFile(files.get(0), variables, check);
+    ComposeFile file = new ComposeFile(files.get(0), variables, check, standIns);
     for (Path each : files) {
       file.add(each);
     }
@@ -126,22 +143,33 @@ public final class ComposeProject {
     }
   }
 
-  private String merge(ComposeProgram compose) throws CommandException, IOException {
-    ComposeProgram.Result result = config(compose);
+  private String merge(ComposeProgram compose, ComposeProgram reader)
+      throws CommandException, IOException {
+    ComposeProgram.Result result = config(reader);
     if (result.succeeded()) {
       return result.output();
     }
     String cause =
         ComposeAge.explain(compose, files, result.output())
             .map(tooOld -> tooOld + ". That is no fault of the store")
-            .orElse("Compose rejects the file; correct it");
-    throw CommandException.badUsage(cause + "\n" + result.output());
+            .orElse("Compose rejects the file; correct it: " + lastLine(result.output()));
+    boolean isQuoted = cause.endsWith(result.output().strip());
+    throw CommandException.badUsage(isQuoted ? cause : cause + "\n" + result.output());
   }
 
-  /** Has Compose merge the files, with a last one that keeps it from opening what was refused. */
+  /** Compose prints its warnings first, and the error last. */
+  private static String lastLine(String output) {
+    String line = output.strip().lines().reduce("", (earlier, later) -> later).strip();
+    return line.substring(0, Math.min(line.length(), MAX_ERROR_CHARS));
+  }
+
+  /**
+   * Has Compose merge the files, with a last one that keeps it from opening what was refused, or is
+   * missing.
+   */
   private ComposeProgram.Result config(ComposeProgram compose)
       throws CommandException, IOException {
-    if (refusals.isEmpty()) {
+    if (refusals.isEmpty() && replacedFiles.isEmpty()) {
       return compose.config(files, environment);
     }
     try (var scratch = new ScratchDirectory(Files.createTempDirectory("quorate-compose"))) {
@@ -151,6 +179,12 @@ public final class ComposeProject {
           .forEach(
               name ->
                   yaml.append("  '" + name + "': {env_file: !reset [], label_file: !reset []}\n"));
+      replacedFiles.forEach(
+          (name, paths) -> {
+            List<String> escaped =
+                paths.stream().map(path -> path.toString().replace("$", "$$")).toList();
+            yaml.append("  '" + name + "': {env_file: !override " + Json.compact(escaped) + "}\n");
+          });
       Path reset = Files.writeString(scratch.path().resolve("reset.yml"), yaml);
       ComposeProgram.Result result =
           compose.config(Stream.concat(files.stream(), Stream.of(reset)).toList(), environment);
@@ -160,6 +194,11 @@ public final class ComposeProject {
       }
       return result;
     }
+  }
+
+  /** The missing files that were replaced, each as a clause. */
+  public List<String> standIns() {
+    return standIns.notes();
   }
 
   /** Fails if one of these services takes variables or labels from a refused file. */

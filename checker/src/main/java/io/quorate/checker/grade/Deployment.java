@@ -23,10 +23,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -37,6 +39,15 @@ public final class Deployment implements AutoCloseable {
 
   private static final String FILE = "compose.json";
 
+  private static final String NOT_STARTED = "the store does not start";
+
+  /** The status after SIGKILL, as Compose 1 and 2 print it. */
+  private static final Pattern KILLED = Pattern.compile("Exit(ed)? \\(?137\\b");
+
+  /** Has the service, from the name of its container. */
+  private static final Pattern FAILED_DEPENDENCY =
+      Pattern.compile("dependency failed to start: container quorate-\\w+-(\\S+)-\\d+ ");
+
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration EXIT_CHECK = Duration.ofSeconds(8);
 
@@ -45,6 +56,9 @@ public final class Deployment implements AutoCloseable {
 
   /** The Compose files, as paths from the student's folder. */
   private final List<String> sources;
+
+  /** The missing files that were replaced, each as a clause. */
+  private final List<String> standIns;
 
   private final Path results;
   private final Path mounts;
@@ -67,12 +81,13 @@ public final class Deployment implements AutoCloseable {
     // Compose cannot derive a project's name from a folder without Latin letters or digits.
     ComposeProgram named = program.with("-p", store.project());
     var project =
-        ComposeProject.read(
+        ComposeProject.readWithStandIns(
             store.composeSource().orElse(directory),
             named,
             variables,
             trusted ? SourceCheck.NONE : privileges);
     merged = project.merged();
+    standIns = project.standIns();
     sources =
         project.files.stream().map(each -> store.folder().relativize(each).toString()).toList();
     Path file = results.resolve(FILE);
@@ -108,7 +123,7 @@ public final class Deployment implements AutoCloseable {
     }
   }
 
-  private static String whyNotBuilt(String output) {
+  private String whyNotBuilt(String output) {
     if (output.contains("option requires BuildKit")) {
       return "this machine's Docker builds without BuildKit, which the Dockerfile needs; install Compose 2 and Buildx. That is no fault of the store";
     }
@@ -116,7 +131,47 @@ public final class Deployment implements AutoCloseable {
     if (output.contains("Version mismatch: file")) {
       return "this machine's Docker Compose is too old; install Compose 2. That is no fault of the store";
     }
-    return "the store does not build; correct the error in the log";
+    return reason("the store does not build", StoreLog.cause(output));
+  }
+
+  /** One line for the class table. A file that was missing may be the cause behind the cause. */
+  private String reason(String problem, String cause) {
+    List<String> parts =
+        new ArrayList<>(List.of(cause.isEmpty() ? problem : problem + ": " + cause));
+    parts.addAll(standIns);
+    return String.join("; ", parts);
+  }
+
+  /** How a service has ended, and its last error. */
+  private String whyDown(String service) {
+    if (KILLED.matcher(compose.with("ps", "--all", service).run().output()).find()) {
+      return service + " exited, killed by the kernel; it may need more memory than its limit";
+    }
+    String cause = lastError(service);
+    return service + (cause.isEmpty() ? " exited without any output" : " exited with " + cause);
+  }
+
+  private String lastError(String service) {
+    return StoreLog.cause(compose.with("logs", "--no-color", "--tail=200", service).run().output());
+  }
+
+  private List<String> notRunning(List<String> services) {
+    String running = compose.with("ps", "--services", "--filter", "status=running").run().output();
+    List<String> down = new ArrayList<>(services);
+    down.removeAll(running.lines().toList());
+    return down;
+  }
+
+  /** If Compose only reports that a dependency has failed, the cause is in that one's log. */
+  private String whyNotStarted(String output) {
+    Matcher dependency = FAILED_DEPENDENCY.matcher(output);
+    if (!dependency.find() || !merged.path("services").has(dependency.group(1))) {
+      return StoreLog.cause(output);
+    }
+    String service = dependency.group(1);
+    return notRunning(List.of(service)).isEmpty()
+        ? service + " runs, but its healthcheck fails"
+        : whyDown(service);
   }
 
   /** Starts the nodes, waits until they respond, and derives their target file. */
@@ -154,6 +209,7 @@ public final class Deployment implements AutoCloseable {
   public List<String> comments() {
     List<String> comments = new ArrayList<>();
     comments.add("The store is the one in " + String.join(" and ", sources) + ".");
+    standIns.forEach(clause -> comments.add(clause + "."));
     comments.addAll(draft.comments());
     comments.add(ContainerLimits.NOTE);
     comments.add(
@@ -165,8 +221,9 @@ public final class Deployment implements AutoCloseable {
 
   private void up(RouteFinder finder, StopSignal stop) throws CommandException {
     started = true;
-    if (!log(new ComposeProgram(draft.up(), compose.environment()).run(stop))) {
-      throw CommandException.failed("the store does not start; correct the error in the log");
+    ComposeProgram.Result result = new ComposeProgram(draft.up(), compose.environment()).run(stop);
+    if (!log(result)) {
+      throw CommandException.failed(reason(NOT_STARTED, whyNotStarted(result.output())));
     }
     awaitNodes(finder, stop.orAfter(own.startup()));
   }
@@ -178,23 +235,21 @@ public final class Deployment implements AutoCloseable {
     StopSignal check = limit.orAfter(EXIT_CHECK);
     while (!draft.urls().stream().allMatch(finder::responds) && !limit.await(POLL)) {
       if (check.isRequested()) {
-        String running =
-            compose.with("ps", "--services", "--filter", "status=running").run().output();
-        List<String> down = new ArrayList<>(draft.services());
-        down.removeAll(running.lines().toList());
-        if (!Collections.disjoint(down, downBefore)) {
-          throw CommandException.failed(
-              "the store does not start: "
-                  + String.join(", ", down)
-                  + " exited; correct the error in the log");
+        List<String> down = notRunning(draft.services());
+        Optional<String> exited = down.stream().filter(downBefore::contains).findFirst();
+        if (exited.isPresent()) {
+          throw CommandException.failed(reason(NOT_STARTED, whyDown(exited.get())));
         }
         downBefore = down;
         check = limit.orAfter(EXIT_CHECK);
       }
     }
     if (!finder.responds(draft.urls().get(0))) {
+      String said = lastError(draft.services().get(0));
       throw CommandException.failed(
-          "the leader does not respond; let it serve HTTP on 0.0.0.0, at the port in the Compose file\nFor another port or a slow start, put a line such as leader = http://"
+          reason("the leader does not respond", said.isEmpty() ? "" : "its log has " + said)
+              + "; let it serve HTTP on 0.0.0.0, at the port in the Compose file"
+              + "\nFor another port or a slow start, put a line such as leader = http://"
               + draft.services().get(0)
               + ":5000 or startup = 5m into "
               + Corrections.PLACE);
@@ -207,7 +262,7 @@ public final class Deployment implements AutoCloseable {
   }
 
   private boolean log(ComposeProgram.Result result) {
-    String plain = result.output().replaceAll("\\e\\[[\\d;]*[A-Za-z]", "");
+    String plain = StoreLog.withoutColours(result.output());
     try {
       Files.writeString(
           results.resolve(LOG),

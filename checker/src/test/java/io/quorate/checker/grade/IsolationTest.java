@@ -257,7 +257,7 @@ final class IsolationTest {
   @CsvSource({
     "the --mount option requires BuildKit, builds without BuildKit",
     "Version mismatch: file a.json specifies version 3.3, Compose is too old",
-    "COPY failed: file not found, the store does not build"
+    "COPY failed: file not found, the store does not build: COPY failed"
   })
   void failedBuildIsBlamedOnWhatCausedIt(String error, String reason) throws Exception {
     String yaml = "services: {leader: {image: kv}, follower: {image: kv}}";
@@ -269,6 +269,28 @@ final class IsolationTest {
     try (var deployment = new Deployment(store, compose, false, line -> {})) {
       assertThatThrownBy(() -> deployment.build(new StopSignal())).hasMessageContaining(reason);
     }
+  }
+
+  @Test
+  void missingFilesOfVariablesGetStandInsButOnlyFromTheFolder() throws Exception {
+    Files.writeString(
+        folder.resolve("compose.yml"),
+        "services: {leader: {image: kv, env_file: [.env, local.env]}, follower: {image: kv}}");
+    Path example = Files.writeString(folder.resolve(".env.example"), "WRITE_QUORUM=1");
+    // Rejects the file, and quotes its arguments and the last file on one line.
+    String script = "for f; do [ -f \"$f\" ] && last=$f; done; echo $* $(cat $last); exit 1";
+    var compose =
+        new ComposeProgram(
+            List.of("sh", "-c", "set -f; " + script, "compose"), Map.of("PATH", "/bin:/usr/bin"));
+    var store = new Submission("ann", folder, folder.resolveSibling("results"));
+    store.clearResults();
+    assertThatThrownBy(() -> new Deployment(store, compose, false, line -> {}).close())
+        .hasMessageContainingAll("--env-file " + example, "!override [\"" + example + "\"]");
+
+    Files.delete(example);
+    Files.createSymbolicLink(example, Files.writeString(folder.resolveSibling("other"), ""));
+    assertThatThrownBy(() -> new Deployment(store, compose, false, line -> {}).close())
+        .hasMessageContaining("outside its folder");
   }
 
   @Test
