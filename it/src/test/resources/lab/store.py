@@ -36,7 +36,15 @@ class Node(BaseHTTPRequestHandler):
 
     def do_GET(self):
         entry = data.get(self.path.removeprefix("/read/"))
-        self.respond(200 if entry else 404, entry)
+        self.respond(200 if entry and entry["value"] is not None else 404, entry)
+
+    def do_DELETE(self):
+        if not self.path.startswith("/delete/"):
+            self.respond(404)
+        elif os.environ["ROLE"] != "leader":
+            self.respond(403)
+        else:
+            self.respond(200 if write({"key": self.path.removeprefix("/delete/"), "value": None}) else 503)
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))

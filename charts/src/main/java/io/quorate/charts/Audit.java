@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param store its name
  * @param notes what limited the checks
+ * @param notChecked what was left out, each with its reason
  * @param advisory the questions that the user chose not to count
  * @param advisoryFindings the single findings that the user chose not to count
  * @param loneWrites what the verdict on latency rests on
@@ -34,13 +35,16 @@ public record Audit(
     @MayBeAbsent @Nullable Verdict followerWrites,
     @MayBeAbsent @Nullable Verdict outage,
     @MayBeAbsent @Nullable Verdict catchUp,
+    @MayBeAbsent @Nullable Verdict deletes,
     List<String> notes,
+    @MayBeAbsent List<String> notChecked,
     @MayBeAbsent List<Question> advisory,
     @MayBeAbsent List<String> advisoryFindings,
     @MayBeAbsent List<LoneWrites> loneWrites,
     @MayBeAbsent List<String> setup) {
   public Audit {
     notes = List.copyOf(notes);
+    notChecked = List.copyOf(notChecked);
     advisory = List.copyOf(advisory);
     advisoryFindings = List.copyOf(advisoryFindings);
     loneWrites = List.copyOf(loneWrites);
@@ -56,6 +60,7 @@ public record Audit(
       String store,
       Map<Question, Verdict> verdicts,
       List<String> notes,
+      List<String> notChecked,
       List<LoneWrites> loneWrites,
       List<String> setup) {
     return new Audit(
@@ -69,7 +74,9 @@ public record Audit(
         verdicts.get(Question.FOLLOWER_WRITES),
         verdicts.get(Question.OUTAGE),
         verdicts.get(Question.CATCH_UP),
+        verdicts.get(Question.DELETES),
         notes,
+        notChecked,
         List.of(),
         List.of(),
         loneWrites,
@@ -87,7 +94,8 @@ public record Audit(
     FOLLOWER_WRITES("Do followers refuse clients' writes?"),
     OUTAGE(
         "With one follower stopped, does it confirm exactly the writes that reach their quorum?"),
-    CATCH_UP("Does a restarted follower catch up?");
+    CATCH_UP("Does a restarted follower catch up?"),
+    DELETES("Does a confirmed delete remove the key from all nodes?");
 
     private final String text;
 
@@ -188,6 +196,7 @@ public record Audit(
             case FOLLOWER_WRITES -> followerWrites;
             case OUTAGE -> outage;
             case CATCH_UP -> catchUp;
+            case DELETES -> deletes;
           };
       if (verdict != null) {
         verdicts.put(question, verdict);
@@ -233,6 +242,10 @@ public record Audit(
               }
             });
     lines.addAll(notes);
+    if (!notChecked.isEmpty()) {
+      lines.add("Not checked:");
+      notChecked.forEach(line -> lines.add("  - " + line));
+    }
     return lines;
   }
 }

@@ -1,10 +1,11 @@
 package io.quorate.charts;
 
+import io.quorate.charts.json.MayBeAbsent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The confirmed writes of one key, and what each node held. Times count from the first write.
+ * The writes of one key, and what each node held. Times count from the first write.
  *
  * @param nodes the leader first
  */
@@ -14,7 +15,18 @@ public record Timeline(String key, int quorum, List<Write> writes, List<Node> no
     nodes = List.copyOf(nodes);
   }
 
-  public record Write(String value, double sentMs, double confirmedMs) {}
+  /**
+   * A put or a delete.
+   *
+   * @param value null for a delete
+   * @param confirmedMs when the response arrived, or the client stopped waiting for it
+   * @param unconfirmed whether the store refused the write, or did not respond
+   */
+  public record Write(
+      @Nullable String value,
+      double sentMs,
+      double confirmedMs,
+      @MayBeAbsent boolean unconfirmed) {}
 
   /**
    * What one node held.
@@ -31,7 +43,7 @@ public record Timeline(String key, int quorum, List<Write> writes, List<Node> no
   /**
    * A change that a read found.
    *
-   * @param value null if the node lacked the key
+   * @param value null if the node lacked the key; {@code stopped} from when the node was down
    */
   public record Read(double atMs, @Nullable String value) {}
 }

@@ -9,9 +9,11 @@ import io.quorate.checker.grade.DockerVariables;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
+import io.quorate.command.FileProblem;
 import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.flags.Flags;
 import io.quorate.loadgen.sweep.SweepRun;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -68,6 +70,13 @@ final class GradeCommand extends LoadCommand {
   private String limit = "15m";
 
   @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description =
+          "seed for the plan of writes, deletes and stops (default: a new one for each store, which its report names)")
+  private @Nullable String seed;
+
+  @Option(
       names = "--trust",
       description =
           "allow more than a container usually has, such as privileged, the host's network, or a mount outside the folder")
@@ -77,6 +86,7 @@ final class GradeCommand extends LoadCommand {
   protected int call(Terminal terminal) throws CommandException, IOException {
     Advisory excused = Advisory.parse(advisory);
     Duration each = Durations.parse("--limit", limit, Duration.ofDays(1));
+    Long chosen = seed == null ? null : Flags.seed("--seed", seed);
     Set<Path> folders = new LinkedHashSet<>();
     for (Path folder : given) {
       if (!Files.isDirectory(folder)) {
@@ -97,8 +107,23 @@ final class GradeCommand extends LoadCommand {
                   RESULTS));
     }
     List<Submission> stores = Roster.submissions(List.copyOf(folders), results);
-    var grader = new Grader(compose(terminal), trust, each, excused, context(), terminal.program());
+    var grader =
+        new Grader(compose(terminal), trust, each, excused, chosen, context(), terminal.program());
     context().stop().allowCleanUp(CLEAN_UP);
+    try {
+      return gradeExclusively(stores, grader, results);
+    } catch (IOException failed) {
+      throw CommandException.failed(
+          "cannot write "
+              + results
+              + ": "
+              + FileProblem.describe(failed)
+              + "; name another directory with --out");
+    }
+  }
+
+  private int gradeExclusively(List<Submission> stores, Grader grader, Path results)
+      throws CommandException, IOException {
     SavedFile.createDirectories(results);
     try (var lock =
         FileChannel.open(

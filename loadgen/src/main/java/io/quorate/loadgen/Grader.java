@@ -18,6 +18,7 @@ import io.quorate.checker.grade.StoreLog;
 import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
+import io.quorate.command.FileProblem;
 import io.quorate.command.SavedFile;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
@@ -32,12 +33,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
  * Takes one store from its folder to its report.
  *
  * @param limit for one store, with its build
+ * @param seed of the history; null for a new one for each store
  * @param program the name by which the user has called Quorate
  */
 record Grader(
@@ -45,6 +48,7 @@ record Grader(
     boolean trusted,
     Duration limit,
     Advisory advisory,
+    @Nullable Long seed,
     CommandContext context,
     String program) {
 
@@ -54,7 +58,7 @@ record Grader(
   /** Leaves a report, whatever the store does. */
   void grade(Submission store) throws CommandException, IOException {
     String fingerprint = store.fingerprint();
-    if (store.isDone(fingerprint)) {
+    if (store.isDone(fingerprint) && hasSeed(store)) {
       print("skipped: unchanged since it was graded");
       relabel(store);
       return;
@@ -74,7 +78,10 @@ record Grader(
       // Even a bug that one store provokes must not cost the rest of the class their verdicts.
       var paths = new ReportPaths(store, compose.environment());
       String reason =
-          paths.shorten(Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
+          paths.shorten(
+              failed instanceof IOException ofFile
+                  ? FileProblem.describe(ofFile)
+                  : Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
       reason = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
       if (context.stop().isRequested()) {
         reason = StopSignal.STOPPED;
@@ -91,6 +98,10 @@ record Grader(
               log.errors().stream().map(paths::shorten).toList(),
               paths.shorten(log.end())));
     }
+  }
+
+  private boolean hasSeed(Submission store) throws CommandException {
+    return seed == null || seed == CompareCommand.read(store.results()).settings().seed();
   }
 
   private String overLimit() {
@@ -157,7 +168,11 @@ record Grader(
       TargetFile file, Submission store, HttpClient client, StopSignal stop, Runnable beforeStep)
       throws CommandException, TargetException, IOException {
     Path results = store.results();
-    var flags = CommandLine.populateCommand(new SweepFlags(), "--lab", "--verdicts-only");
+    List<String> words = new ArrayList<>(List.of("--lab", "--verdicts-only"));
+    if (seed != null) {
+      words.add("--seed=" + seed);
+    }
+    var flags = CommandLine.populateCommand(new SweepFlags(), words.toArray(String[]::new));
     try (var log = new PrintStream(results.resolve("sweep.log").toFile(), StandardCharsets.UTF_8);
         var output = SweepOutput.of(new CommandContext(log, false, stop, List.of()), true);
         var directory = new SweepDirectory(results)) {

@@ -131,6 +131,7 @@ final class ComposeTargetTest {
             "delay = 5-900 ms\n",
             "quorum.command = QUORATE_W={w} docker compose -f docker-compose.yml -f quorate.override.yml up",
             "--build leader follower2 follower10\n",
+            "kill follower2\n",
             "kill follower10\n",
             "start follower10\n")
         .doesNotContain("unverified", "guessed");
@@ -177,6 +178,25 @@ final class ComposeTargetTest {
         .containsPattern("followers = http://127.0.0.1:81(, http://127.0.0.1:18\\d+){2}\n")
         .doesNotContain("follower.stop");
     assertThat(draft.overrideText()).containsPattern("18\\d+:2\\s+- 127.0.0.1:18\\d+:3");
+  }
+
+  @Test
+  void failedWriteGetsOnePlainLine() throws Exception {
+    Path file = directory.resolve("compose.yaml");
+    try (LabStore store = new LabStore(LabStore.Switch.CORRECT, 1)) {
+      Files.writeString(
+          file,
+          "services: {leader: {ports: ['"
+              + store.ports().get(0)
+              + ":1']}, follower: {ports: ['"
+              + store.ports().get(1)
+              + ":1']}}");
+      assertThat(run("--out=" + file)).as(printed).isEqualTo(ExitStatus.FAILED);
+    }
+    assertThat(printed)
+        .contains("not a directory", "--out")
+        .doesNotContain("Exception")
+        .hasLineCount(1);
   }
 
   @Test

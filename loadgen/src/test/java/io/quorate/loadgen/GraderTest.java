@@ -37,7 +37,14 @@ final class GraderTest {
     var store = new Submission("<script>", folder, folder.resolveSibling("results"));
     var compose = new ComposeProgram(List.of("sh", "-c", script), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
-    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, "quorate")
+    new Grader(
+            compose,
+            false,
+            Duration.ofMinutes(1),
+            Advisory.parse(List.of()),
+            null,
+            context,
+            "quorate")
         .grade(store);
     assertThat(ResultFolders.row("ann", store.results()).outcome()).isEqualTo("none");
     assertThat(Files.readString(store.results().resolve("report.html"))).doesNotContain("<script>");
@@ -52,7 +59,13 @@ final class GraderTest {
     try (var lab = new LabStore(LabStore.Switch.CORRECT, 1)) {
       SavedFile.write(store.folder().resolve("quorate.target"), lab.targetFile());
       new Grader(
-              compose, true, Duration.ofMinutes(5), Advisory.parse(List.of()), context, "quorate")
+              compose,
+              true,
+              Duration.ofMinutes(5),
+              Advisory.parse(List.of()),
+              null,
+              context,
+              "quorate")
           .grade(store);
     }
     assertThat(Files.readString(store.results().resolve("report.html")))
@@ -95,7 +108,8 @@ final class GraderTest {
             + Json.compact(List.of("sh", "-c", script)));
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
     var compose = new ComposeProgram(List.of("false"), Map.of());
-    new Grader(compose, true, limit, Advisory.parse(List.of()), context, "quorate").grade(store);
+    new Grader(compose, true, limit, Advisory.parse(List.of()), null, context, "quorate")
+        .grade(store);
   }
 
   @Test
@@ -173,7 +187,14 @@ final class GraderTest {
     SavedFile.write(store.folder().resolve("compose.yml"), yaml);
     var compose = new ComposeProgram(List.of("sh", "-c", "echo \"$*\"; exit 1"), Map.of());
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
-    new Grader(compose, false, Duration.ofMinutes(1), Advisory.parse(List.of()), context, "quorate")
+    new Grader(
+            compose,
+            false,
+            Duration.ofMinutes(1),
+            Advisory.parse(List.of()),
+            null,
+            context,
+            "quorate")
         .grade(store);
     assertThat(Files.readString(store.results().resolve("report.html")))
         .contains("lab4/")

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +39,8 @@ final class LabStore implements AutoCloseable {
 
   /** More writes at once than this occur only under the load, not in the experiments. */
   private static final int OVERLOAD = 6;
+
+  private static final Map<String, Boolean> SUCCESS = Map.of("success", true);
 
   enum Switch {
     CORRECT,
@@ -75,10 +78,29 @@ final class LabStore implements AutoCloseable {
     CRASHES_UNDER_LOAD,
     FAILS_UNDER_LOAD,
     /** Responds with 500 to each write, after it has been replicated. */
-    THROWS_AFTER_WRITE
+    THROWS_AFTER_WRITE,
+    /** Waits for the first follower before it calls the others, even if that call fails. */
+    SYNCHRONOUS_FOLLOWER,
+    /** Counts the second follower even if its call has failed. */
+    TRUSTS_ONE_FOLLOWER,
+    /** Fails a write if the call to the second follower fails. */
+    NEEDS_ONE_FOLLOWER,
+    /** Removes the key of a put that has missed its quorum. */
+    ROLLS_BACK,
+    /** Correct, but a restarted follower refuses all writes, because it has missed some. */
+    FOLLOWERS_NEVER_REJOIN,
+    DELETES_THROW,
+    IGNORES_DELETES,
+    DELETES_ONLY_ON_LEADER,
+    DELETES_WITHOUT_QUORUM,
+    /** Followers forget the version of a deleted key. */
+    NO_TOMBSTONES,
+    /** Followers never replace a tombstone. */
+    DELETES_ARE_FINAL
   }
 
-  private record Entry(String value, long version) {}
+  /** A tombstone has no value. */
+  private record Entry(@Nullable String value, long version) {}
 
   private final Switch behavior;
   private final int maxDelayMs;
@@ -95,7 +117,10 @@ final class LabStore implements AutoCloseable {
   /** Where the target file's commands leave their files; null without commands. */
   private volatile @Nullable Path control;
 
-  private boolean wasStopped;
+  /** The follower that was stopped when last seen, or 0. */
+  private int stopped;
+
+  private final Set<Integer> restarted = ConcurrentHashMap.newKeySet();
   private volatile boolean missedQuorum;
 
   /** The write of this version empties all nodes, as a restart would. */
@@ -187,7 +212,10 @@ final class LabStore implements AutoCloseable {
         "");
   }
 
-  /** As {@link #targetFile()}, with commands that stop the last follower and start it again. */
+  /**
+   * As {@link #targetFile()}, with deletes, and commands that stop each follower and start it
+   * again.
+   */
   String targetFile(Path directory) throws IOException {
     Path files = Files.createTempDirectory(directory, "control");
     control = files;
@@ -202,27 +230,43 @@ final class LabStore implements AutoCloseable {
     if (behavior == Switch.WRONG_DELAY) {
       text = text.replace("0-" + maxDelayMs + " ms", "0-" + maxDelayMs / 5 + " ms");
     }
-    return text
-        + "outage = 1s\nfollower.stop = "
-        + Json.compact(List.of("touch", files + "/stopped"))
-        + "\nfollower.start = "
-        + Json.compact(List.of("rm", files + "/stopped"))
-        + "\n";
+    StringBuilder lines = new StringBuilder(text + "delete = DELETE /kv/{key}\noutage = 1s\n");
+    for (int follower = 1; follower <= FOLLOWERS; follower++) {
+      String file = files + "/stopped" + follower;
+      lines.append("follower.stop = " + Json.compact(List.of("touch", file)) + "\n");
+      lines.append("follower.start = " + Json.compact(List.of("rm", file)) + "\n");
+    }
+    return lines.toString();
   }
 
-  /** Whether the last follower is stopped. It restarts empty. */
-  synchronized boolean isStopped() {
+  /** Whether any follower is stopped. */
+  boolean isStopped() {
+    return stoppedFollower() > 0;
+  }
+
+  private boolean isStopped(int node) {
+    return node > 0 && stoppedFollower() == node;
+  }
+
+  /** The follower that is stopped, or 0. It restarts empty. */
+  private synchronized int stoppedFollower() {
     Path files = control;
-    boolean stopped =
-        files != null && Files.exists(files.resolve("stopped")) && writesUntilReturn.get() > 0;
-    if (wasStopped && !stopped && behavior != Switch.CALLS_HANG) {
-      data.get(FOLLOWERS).clear();
+    int now =
+        files == null || writesUntilReturn.get() <= 0
+            ? 0
+            : IntStream.rangeClosed(1, FOLLOWERS)
+                .filter(follower -> Files.exists(files.resolve("stopped" + follower)))
+                .findFirst()
+                .orElse(0);
+    if (stopped > 0 && now != stopped && behavior != Switch.CALLS_HANG) {
+      restarted.add(stopped);
+      data.get(stopped).clear();
       if (behavior == Switch.FORWARDS_AND_CATCHES_UP) {
-        data.get(FOLLOWERS).putAll(data.get(0));
+        data.get(stopped).putAll(data.get(0));
       }
     }
-    wasStopped = stopped;
-    return stopped;
+    stopped = now;
+    return now;
   }
 
   private int quorum() throws IOException {
@@ -241,7 +285,7 @@ final class LabStore implements AutoCloseable {
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
       List<String> head = in.lines().takeWhile(line -> !line.isEmpty()).toList();
-      if (head.isEmpty() || starting.getAndDecrement() > 0 || (node == FOLLOWERS && isStopped())) {
+      if (head.isEmpty() || starting.getAndDecrement() > 0 || isStopped(node)) {
         return;
       }
       byte[] body =
@@ -257,7 +301,11 @@ final class LabStore implements AutoCloseable {
         dropsOneWrite = false;
         return;
       }
-      Object result = handle(head.get(0).split(" ", 3)[1], Json.parse(body), node);
+      String path = head.get(0).split(" ", 3)[1];
+      Object result =
+          head.get(0).startsWith("DELETE ")
+              ? delete(node, path)
+              : handle(path, Json.parse(body), node);
       String response =
           result == null
               ? "404 Not Found\r\n\r\nnothing here"
@@ -283,10 +331,32 @@ final class LabStore implements AutoCloseable {
     };
   }
 
-  private Object set(int node, String key, String value) throws IOException, InterruptedException {
+  private @Nullable Object delete(int node, String path) throws IOException, InterruptedException {
+    String key = path.replace("/kv/", "");
+    Entry entry = data.get(0).get(key);
+    if (entry == null || entry.value() == null) {
+      return null;
+    }
+    return switch (behavior) {
+      case DELETES_THROW -> 500;
+      case IGNORES_DELETES -> SUCCESS;
+      case DELETES_ONLY_ON_LEADER -> {
+        data.get(0).remove(key);
+        yield SUCCESS;
+      }
+      case DELETES_WITHOUT_QUORUM -> {
+        write(key, null);
+        yield SUCCESS;
+      }
+      default -> set(node, key, null);
+    };
+  }
+
+  private Object set(int node, String key, @Nullable String value)
+      throws IOException, InterruptedException {
     if (node > 0 && behavior == Switch.FOLLOWERS_ACCEPT_WRITES) {
       data.get(node).put(key, new Entry(value, 0));
-      return Map.of("success", true);
+      return SUCCESS;
     }
     if (node > 0 && behavior != Switch.FORWARDS_AND_CATCHES_UP) {
       return 403;
@@ -308,18 +378,22 @@ final class LabStore implements AutoCloseable {
         confirmed = write(key, value);
       }
       if (!confirmed) {
+        if (behavior == Switch.ROLLS_BACK) {
+          data.get(0).remove(key);
+        }
         if (exitsWithoutQuorum) {
           listeners.get(0).close();
         }
         return refusal;
       }
-      return behavior == Switch.THROWS_AFTER_WRITE ? 500 : Map.of("success", true);
+      return behavior == Switch.THROWS_AFTER_WRITE ? 500 : SUCCESS;
     } finally {
       writing.decrementAndGet();
     }
   }
 
-  private boolean write(String key, String value) throws IOException, InterruptedException {
+  private boolean write(String key, @Nullable String value)
+      throws IOException, InterruptedException {
     Entry entry = new Entry(value, versions.incrementAndGet());
     if (entry.version() == restartsAt) {
       data.forEach(Map::clear);
@@ -344,6 +418,13 @@ final class LabStore implements AutoCloseable {
     BlockingQueue<Boolean> results = new LinkedBlockingQueue<>();
     List<Future<?>> calls = new ArrayList<>();
     List<Integer> followers = IntStream.rangeClosed(1, FOLLOWERS).boxed().toList();
+    if (behavior == Switch.SYNCHRONOUS_FOLLOWER) {
+      results.add(replicate(1, key, entry));
+      followers = followers.subList(1, FOLLOWERS);
+    }
+    if (behavior == Switch.NEEDS_ONE_FOLLOWER && isStopped(2)) {
+      return false;
+    }
     for (List<Integer> inTurn :
         behavior == Switch.SEQUENTIAL
             ? List.of(followers)
@@ -368,19 +449,27 @@ final class LabStore implements AutoCloseable {
   }
 
   private boolean replicate(int follower, String key, Entry entry) throws InterruptedException {
-    if (behavior == Switch.CALLS_HANG && follower == FOLLOWERS && isStopped()) {
+    if (behavior == Switch.CALLS_HANG && isStopped(follower)) {
       Thread.sleep(2_000);
     }
-    if (follower == FOLLOWERS && isStopped()) {
+    if (isStopped(follower)) {
+      return behavior == Switch.TRUSTS_ONE_FOLLOWER && follower == 2;
+    }
+    if (behavior == Switch.FOLLOWERS_NEVER_REJOIN && restarted.contains(follower)) {
       return false;
     }
     Thread.sleep(ThreadLocalRandom.current().nextInt(maxDelayMs + 1));
-    data.get(follower)
-        .merge(
-            key,
-            entry,
-            (old, arrived) -> behavior == Switch.NO_VERSIONS ? arrived : winner(old, arrived));
+    data.get(follower).compute(key, (same, old) -> applied(old, entry));
     return true;
+  }
+
+  /** What a follower keeps when an entry arrives. */
+  private @Nullable Entry applied(@Nullable Entry old, Entry arrived) {
+    if (behavior == Switch.DELETES_ARE_FINAL && old != null && old.value() == null) {
+      return old;
+    }
+    Entry kept = old == null || behavior == Switch.NO_VERSIONS ? arrived : winner(old, arrived);
+    return behavior == Switch.NO_TOMBSTONES && kept.value() == null ? null : kept;
   }
 
   private boolean awaitQuorum(int required, BlockingQueue<Boolean> results)

@@ -138,7 +138,7 @@ final class TargetCommandTest {
     store.writesUntilReturn.set(10);
     TargetSweep sweep =
         TargetSweep.run(directory, store.targetFile(directory), "--verdicts-only", "-w=5");
-    assertThat(sweep.printed()).contains("follower5 responds again");
+    assertThat(sweep.printed()).containsPattern("follower\\d responds again");
     assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
   }
 

@@ -63,7 +63,8 @@ final class TargetVerdictsTest {
           Question.STABILITY, "stayed_up",
           Question.FOLLOWER_WRITES, "refuses_writes",
           Question.OUTAGE, "quorum_enforced",
-          Question.CATCH_UP, "stays_behind");
+          Question.CATCH_UP, "stays_behind",
+          Question.DELETES, "deletes_applied");
 
   /** The questions whose verdicts rely on timing. */
   private static final Set<Question> TIMED =
@@ -89,8 +90,19 @@ final class TargetVerdictsTest {
               Question.LATENCY, "counts_leader",
               Question.QUORUM, "too_few_followers",
               Question.OUTAGE, "confirms_without_quorum");
-      case NO_VERSIONS -> Map.of(Question.AGREEMENT, "older_overwrites_newer");
-      case CANCELS_AFTER_QUORUM -> Map.of(Question.AGREEMENT, "writes_missing");
+      case SYNCHRONOUS_FOLLOWER -> Map.of(Question.LATENCY, "fixed_follower");
+      case NO_VERSIONS ->
+          Map.of(
+              Question.AGREEMENT,
+              "older_overwrites_newer",
+              Question.DELETES,
+              "older_overwrites_newer");
+      case CANCELS_AFTER_QUORUM ->
+          Map.of(
+              Question.AGREEMENT,
+              "writes_missing",
+              Question.DELETES,
+              "writes_missing|not_settled|deletes_applied");
       case CONSTANT_QUORUM ->
           Map.of(
               Question.LATENCY, "quorum_not_set",
@@ -98,7 +110,8 @@ final class TargetVerdictsTest {
               Question.OUTAGE, "quorum_not_set",
               Question.CATCH_UP, "too_few_writes");
       case WRONG_DELAY -> Map.of(Question.LATENCY, "delay_mismatch");
-      case LOSES_OVERWRITES -> Map.of(Question.RETENTION, "overwrites_lost");
+      case LOSES_OVERWRITES ->
+          Map.of(Question.RETENTION, "overwrites_lost", Question.DELETES, "deletes_ignored");
       case ONE_AT_A_TIME -> Map.of(Question.CONCURRENCY, "one_at_a_time");
       case FOLLOWERS_ACCEPT_WRITES -> Map.of(Question.FOLLOWER_WRITES, "accepts_writes");
       case NEEDS_ALL_FOLLOWERS ->
@@ -109,6 +122,7 @@ final class TargetVerdictsTest {
           Map.of(Question.OUTAGE, "confirms_without_quorum");
       case CRASHES_UNDER_LOAD -> Map.of(Question.STABILITY, "crashed");
       case FAILS_UNDER_LOAD -> Map.of(Question.STABILITY, "writes_fail");
+      default -> throw new IllegalArgumentException(behavior + " is left to TargetHistoryTest");
     };
   }
 
@@ -122,10 +136,10 @@ final class TargetVerdictsTest {
       throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
     Map<Switch, Future<Audit>> sweeps = new EnumMap<>(Switch.class);
-    // TargetCommandTest checks the stores that are left out.
-    for (Switch behavior :
-        EnumSet.complementOf(
-            EnumSet.of(Switch.THROWS_AFTER_WRITE, Switch.CALLS_HANG, Switch.LOWERS_QUORUM))) {
+    // TargetCommandTest and TargetHistoryTest check the stores that are left out.
+    Set<Switch> behaviors = EnumSet.range(Switch.CORRECT, Switch.SYNCHRONOUS_FOLLOWER);
+    behaviors.removeAll(Set.of(Switch.THROWS_AFTER_WRITE, Switch.CALLS_HANG, Switch.LOWERS_QUORUM));
+    for (Switch behavior : behaviors) {
       sweeps.put(
           behavior,
           threads.submit(

@@ -41,9 +41,10 @@ final class TimelineFigure {
     html.element("span", "0").element("span", Numbers.brief(endMs) + " ms").close("span");
     html.element("span", "in the end", "class", "axis");
     for (Timeline.Write write : timeline.writes()) {
-      html.element("span", "write " + write.value()).open("span", "class", "track");
+      html.element("span", write.value() == null ? "delete" : "write " + write.value())
+          .open("span", "class", "track");
       bar(write.value(), "", write.sentMs(), write.confirmedMs());
-      html.close("span").element("span", "");
+      html.close("span").element("span", write.unconfirmed() ? "not confirmed" : "confirmed");
     }
     timeline.nodes().forEach(this::node);
     html.close("div");
@@ -53,7 +54,7 @@ final class TimelineFigure {
             + timeline.key()
             + " at w="
             + timeline.quorum()
-            + ". The fruit names are the test values. A write's bar runs from request to confirmation. A node's bar begins when a read first found that value.");
+            + ". The fruit names are the test values. A write's bar runs from request to response. A node's bar begins when a read first found that value.");
     html.close("figure");
   }
 
@@ -77,7 +78,9 @@ final class TimelineFigure {
     if (fromMs >= endMs) {
       return;
     }
-    int index = timeline.writes().stream().map(Timeline.Write::value).toList().indexOf(value);
+    List<String> values =
+        timeline.writes().stream().map(Timeline.Write::value).filter(Objects::nonNull).toList();
+    int index = value == null ? -1 : values.indexOf(value);
     html.element(
         "span",
         label,

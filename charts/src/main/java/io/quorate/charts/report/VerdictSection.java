@@ -14,12 +14,17 @@ final class VerdictSection {
     audit
         .byQuestion()
         .forEach((question, verdict) -> write(html, audit, question, verdict, longestDelayMs));
+    list(html, "What was not checked", audit.notChecked());
     setup(html, audit.setup());
   }
 
   static void setup(Html html, List<String> lines) {
+    list(html, "How the store was tested", lines);
+  }
+
+  private static void list(Html html, String heading, List<String> lines) {
     if (!lines.isEmpty()) {
-      html.element("h2", "How the store was tested").open("ul");
+      html.element("h2", heading).open("ul");
       lines.forEach(line -> html.element("li", line));
       html.close("ul");
     }

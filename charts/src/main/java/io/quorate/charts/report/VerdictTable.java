@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -110,17 +111,22 @@ public record VerdictTable(List<Row> rows) {
   private String csv() {
     Table<Row> table =
         new Table<>(rows).column("store", row -> inert(row.name())).column("outcome", Row::outcome);
-    for (Audit.Question question : Audit.Question.values()) {
-      String name = EnumNames.of(question);
-      table.column(name, field(question, verdict -> EnumNames.of(verdict.outcome())));
-      table.column(name + "_finding", field(question, Audit.Verdict::finding));
-    }
+    // Programs may rely on the positions of the columns up to the note.
+    EnumSet.range(Audit.Question.LATENCY, Audit.Question.CATCH_UP)
+        .forEach(question -> addColumns(table, question));
     table.column("note", row -> inert(note(row)));
+    addColumns(table, Audit.Question.DELETES);
     // Last and optional, because programs may rely on the other columns.
     if (rows.stream().anyMatch(row -> !advisory(row).isEmpty())) {
       table.column("advisory", VerdictTable::advisory);
     }
     return table.csv(field -> !field.matches("\\w*"));
+  }
+
+  private static void addColumns(Table<Row> table, Audit.Question question) {
+    String name = EnumNames.of(question);
+    table.column(name, field(question, verdict -> EnumNames.of(verdict.outcome())));
+    table.column(name + "_finding", field(question, Audit.Verdict::finding));
   }
 
   /** A column of findings holds one name, so further causes go into the note. */

@@ -27,6 +27,7 @@ final class VerdictTableTest {
         Map.of(Question.LATENCY, YES, Question.QUORUM, YES, Question.AGREEMENT, YES, question, NO),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -49,7 +50,7 @@ final class VerdictTableTest {
                     .startsWith("\"'=SUM(1,\"\"2\"\");'+3\",fail,pass,fine,")
                     .contains(",fail,\"'@bad\","),
             row -> assertThat(row).startsWith("\"<b>?bob\",pass,"),
-            row -> assertThat(row).isEqualTo("eve,none" + ",".repeat(19) + "\"'-no results\""));
+            row -> assertThat(row).isEqualTo("eve,none" + ",".repeat(19) + "\"'-no results\",,"));
     assertThat(Files.readString(directory.resolve(VerdictTable.PAGE)))
         .contains("&lt;b&gt;", "href=\"javascript%3Aa%20%231/report.html\"", "class=\"advice\"")
         .containsOnlyOnce("<tr class=\"action\">")
@@ -62,13 +63,13 @@ final class VerdictTableTest {
     var ann = new VerdictTable.Row("ann", directory, failing(Question.OUTAGE), "");
     new VerdictTable(List.of(ann)).write(directory);
     List<String> plain = Files.readAllLines(directory.resolve(VerdictTable.CSV));
-    assertThat(plain.get(0)).endsWith(",catch_up_finding,note");
+    assertThat(plain.get(0)).endsWith(",catch_up_finding,note,deletes,deletes_finding");
 
     List<Question> advisory = List.of(Question.AGREEMENT, Question.OUTAGE);
     Audit excused =
         new Audit(
-            "bob", YES, YES, NO, null, null, null, null, NO, null, List.of(), advisory, List.of(),
-            List.of(), List.of());
+            "bob", YES, YES, NO, null, null, null, null, NO, null, null, List.of(), List.of(),
+            advisory, List.of(), List.of(), List.of());
     var bob = new VerdictTable.Row("bob", directory, excused, "");
     new VerdictTable(List.of(ann, bob)).write(directory);
     List<String> marked = Files.readAllLines(directory.resolve(VerdictTable.CSV));
@@ -88,6 +89,7 @@ final class VerdictTableTest {
                 NO,
                 Question.AGREEMENT,
                 YES),
+            List.of(),
             List.of(),
             List.of(),
             List.of());

@@ -197,17 +197,18 @@ public final class TargetDraft {
   }
 
   private void addOutage() {
-    Service victim = roles.followers().get(roles.followers().size() - 1);
-    String last = victim.name();
     text.paragraph();
-    if (!roles.sharedBy(victim).isEmpty()
-        || endpoints.stream().filter(each -> each.service().equals(victim)).count() > 1) {
-      text.comment("The sweep stops no follower, because " + last + " runs several.");
-      return;
+    text.comment("The sweep stops each follower in turn, and starts it again.");
+    for (Service follower : roles.followers()) {
+      String name = follower.name();
+      if (!roles.sharedBy(follower).isEmpty()
+          || endpoints.stream().filter(each -> each.service().equals(follower)).count() > 1) {
+        text.comment("The sweep does not stop " + name + ", because it runs several followers.");
+      } else {
+        text.set("follower.stop", compose(List.of("kill", name)));
+        text.set("follower.start", compose(List.of("start", name)));
+      }
     }
-    text.comment("The sweep stops " + last + " for a while, and starts it again.");
-    text.set("follower.stop", compose(List.of("kill", last)));
-    text.set("follower.start", compose(List.of("start", last)));
   }
 
   /** The command that starts the nodes, from the directory of the target file. */
@@ -272,7 +273,25 @@ public final class TargetDraft {
     text.paragraph();
     addRoutes(
         routes, finder == null ? "the store is not running" : "found none on the running store");
+    addDelete(finder, routes);
     return routes.read() != null;
+  }
+
+  private void addDelete(@Nullable RouteFinder finder, RouteFinder.Routes routes) {
+    String write = routes.write();
+    String read = routes.read();
+    Optional<String> delete =
+        finder == null || write == null || read == null
+            ? Optional.empty()
+            : finder.findDelete(urls.get(0), write, read);
+    if (delete.isPresent()) {
+      text.comment("The route for deletes is " + delete.get() + ".");
+      text.set("delete", delete.get());
+    } else if (!text.isAdopted("delete")) {
+      text.comment(
+          "Found no route for deletes. To have them checked, add a line such as delete = "
+              + TargetFile.DELETE_EXAMPLE);
+    }
   }
 
   private void addRoutes(RouteFinder.Routes routes, String unknown) {

@@ -22,6 +22,7 @@ final class TargetText {
           "read.value",
           "follower.read",
           "follower.read.value",
+          "delete",
           "quorum.request",
           "header",
           "startup",

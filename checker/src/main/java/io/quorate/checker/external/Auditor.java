@@ -65,7 +65,7 @@ final class Auditor {
     this.evidence = evidence;
     file = store.file;
     client = store.client;
-    settler = new Settler(file, client);
+    settler = store.settler;
   }
 
   private static int probesEach(int quorums) {
@@ -113,7 +113,7 @@ final class Auditor {
 
   /** The key, if all nodes have it, so that no earlier write is still under way; or null. */
   private @Nullable String everywhere(@Nullable String key, KeyLog log) throws TargetException {
-    return key != null && settler.read(store.nodes(), List.of(key), log).differing().isEmpty()
+    return key != null && settler.read(store.nodes(), List.of(key), log).differing(log).isEmpty()
         ? key
         : null;
   }

@@ -9,6 +9,7 @@ import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.StalenessLoad;
@@ -53,6 +54,9 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
   /** Of the questions that are examined at the quorums, those that need no more evidence. */
   private final Set<Audit.Question> finished = EnumSet.noneOf(Audit.Question.class);
 
+  /** What the history could not check. */
+  private final List<String> leftOut = new ArrayList<>();
+
   private @Nullable String failure;
 
   /** A store that restarts for each quorum is not interleaved: a pass is one block. */
@@ -76,14 +80,14 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     return file.restartSeconds() + Auditor.seconds(file, quorums);
   }
 
-  /**
-   * Two changes of the quorum, the follower's restarts, the outage, and the wait for the follower
-   * to catch up.
-   */
+  /** A change of the quorum, the long outage, and about two seconds for each short one. */
   private static double outageSeconds(TargetFile file) {
-    return file.followerCommands == null
+    int stops = file.followerCommands.size() * (file.restarts() ? 2 : 1);
+    return stops == 0
         ? 0
-        : 3 * file.restartSeconds() + file.outage.toSeconds() + file.settle.toSeconds();
+        : file.restartSeconds()
+            + file.outage.toSeconds()
+            + Math.max(file.settle.toSeconds(), 2.0 * stops);
   }
 
   /**
@@ -183,23 +187,36 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
       return;
     }
     finished.addAll(EnumSet.range(Audit.Question.LATENCY, Audit.Question.STABILITY));
-    TargetFile.FollowerCommands followerCommands = file.followerCommands;
-    if (followerCommands != null) {
-      attempt(() -> stopFollower(followerCommands));
-    }
+    runHistory();
     attempt(() -> evidence.add(Audit.Question.FOLLOWER_WRITES, FollowerWriteExperiment.run(store)));
     attempt(this::checkSetting);
   }
 
-  private void stopFollower(TargetFile.FollowerCommands commands) throws TargetException {
-    announce("stopping a follower", outageSeconds(file));
-    var outage = new OutageExperiment(store, commands, evidence.stability().isReliable());
+  private void runHistory() {
+    var deletes = new DeleteExperiment(store, evidence, seed());
+    if (file.delete != null) {
+      attemptOnRunningStore(deletes::run);
+    }
+    if (!file.followerCommands.isEmpty()) {
+      attempt(() -> stopFollowers(deletes.confirmation()));
+    }
+    if (file.delete != null && (failure == null || evidence.deletes().hasFailed())) {
+      evidence.decideDeletes();
+    }
+  }
+
+  private long seed() {
+    return plan.settings().workload().seed();
+  }
+
+  private void stopFollowers(@Nullable Response usualDelete) throws TargetException {
+    announce("stopping each follower in turn", outageSeconds(file));
+    var history = new OutageHistory(store, evidence, usualDelete, seed());
     try {
-      outage.run();
+      history.run();
     } finally {
-      evidence.add(Audit.Question.OUTAGE, outage.verdict());
-      evidence.add(Audit.Question.CATCH_UP, outage.catchUp());
-      if (outage.confirmedAny()) {
+      leftOut.addAll(history.notChecked());
+      if (evidence.outage().confirmedAny()) {
         evidence.ruleOutLargestConstant();
       }
     }
@@ -300,14 +317,59 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
         verdictsOnly && StopSignal.STOPPED.equals(failure)
             ? evidence.verdictsAfterStop(finished, plannedQuestions(), guesses)
             : evidence.verdicts(gap, guesses);
-    Audit audit = Audit.of(file.name, verdicts, notes(), evidence.loneWrites(), file.setup());
+    List<String> setup = new ArrayList<>(file.setup());
+    setup.add("--seed " + seed() + " repeats the plan of the writes, deletes and stops.");
+    Audit audit =
+        Audit.of(
+            file.name,
+            verdicts,
+            notes(),
+            notChecked(verdicts.keySet()),
+            evidence.loneWrites(),
+            setup);
     return new Findings(List.of(), List.of(), null, audit);
   }
 
   private Set<Audit.Question> plannedQuestions() {
-    return file.followerCommands == null
-        ? EnumSet.complementOf(EnumSet.of(Audit.Question.OUTAGE, Audit.Question.CATCH_UP))
-        : EnumSet.allOf(Audit.Question.class);
+    Set<Audit.Question> planned = EnumSet.allOf(Audit.Question.class);
+    if (file.followerCommands.isEmpty()) {
+      planned.removeAll(List.of(Audit.Question.OUTAGE, Audit.Question.CATCH_UP));
+    }
+    if (file.delete == null) {
+      planned.remove(Audit.Question.DELETES);
+    }
+    return planned;
+  }
+
+  private List<String> notChecked(Set<Audit.Question> judged) {
+    List<String> lines = new ArrayList<>();
+    if (file.delete == null) {
+      lines.add(
+          (file.owner == null
+                  ? "Deletes: the target file has no route for them. Add a line such as delete = "
+                  : "Deletes: no request was found that removes a key. If the store has one, name it in "
+                      + Corrections.PLACE
+                      + ", such as delete = ")
+              + TargetFile.DELETE_EXAMPLE);
+    }
+    if (file.followerCommands.isEmpty()) {
+      lines.add(
+          "Outages, refused writes and catching up: "
+              + (file.owner == null
+                  ? "the target file has no follower.stop."
+                  : "no follower has a service of its own that could be stopped."));
+    }
+    lines.addAll(leftOut);
+    for (Audit.Question question : plannedQuestions()) {
+      if (!judged.contains(question)) {
+        lines.add(question.text() + " The experiments ended before this one.");
+      }
+    }
+    if (plan.settings().verdictsOnly()) {
+      lines.add("More than five clients at once: this run sent no load.");
+    }
+    lines.add("A stopped leader, or two stopped followers: no experiment covers them.");
+    return lines;
   }
 
   private List<String> notes() {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class RequestTemplate {
   private static final Pattern SYNTAX =
-      Pattern.compile("(?i)(GET|PUT|POST|PATCH) +(/[!-~]*)(?: +(.*))?");
+      Pattern.compile("(?i)(GET|PUT|POST|PATCH|DELETE) +(/[!-~]*)(?: +(.*))?");
   private static final Pattern STRING_OR_BARE_TEXT =
       Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(\\{(?:key|value)})");
 

@@ -12,13 +12,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The requests that may be a store's write or read: from its OpenAPI document, then the usual. */
+/**
+ * The requests that may be a store's write, read or delete: from its OpenAPI document, then the
+ * usual.
+ */
 final class RouteCandidates {
   static final String DESCRIPTION = "GET /openapi.json";
 
   /** Routes between nodes would store a value too, and administrative ones may do harm. */
   private static final String NOT_FOR_CLIENTS =
-      "(?i).*(replicat|internal|sync|apply|admin|config|quorum|reset|clear|delete|flush|shutdown).*";
+      "(?i).*(replicat|internal|sync|apply|admin|config|quorum|reset|clear|flush|shutdown).*";
+
+  private static final String DELETING = "(?i).*(delete|remove|/del\\b).*";
 
   private static final String USUAL_WRITE =
       "\\w+ (/api)?(/v\\d)?/(write|set|put|kv|data|store|keys?)(/\\{|[ ?]).*";
@@ -34,6 +39,7 @@ final class RouteCandidates {
           "(?!old|prev|expected|default)\\w*value");
 
   private static final String JSON = "{\"key\": \"{key}\", \"value\": \"{value}\"}";
+  private static final String KEY_JSON = "{\"key\": \"{key}\"}";
   private static final List<String> NOUNS =
       List.of("/kv", "/data", "/store", "/keys", "/key", "/api/kv", "/api/data");
 
@@ -46,6 +52,7 @@ final class RouteCandidates {
 
   static List<String> writes(JsonNode api) {
     List<String> routes = described(api, List.of("post", "put"));
+    routes.removeIf(RouteCandidates::hasDeletingPath);
     routes.removeIf(route -> !route.contains("{key}") || !route.contains("{value}"));
     routes.sort(Comparator.comparing(route -> !isUsual(route)));
     // A store with this route would take most of the others for writes of another key.
@@ -69,7 +76,7 @@ final class RouteCandidates {
   /** Reads of one key come first, because a dump grows with the sweep. */
   static List<String> reads(JsonNode api) {
     List<String> routes = described(api, List.of("get"));
-    routes.removeIf(route -> route.contains("{value}"));
+    routes.removeIf(route -> route.contains("{value}") || hasDeletingPath(route));
     for (String path : paths("/get", "/read", "/api/get", "/api/read")) {
       routes.add("GET " + path + "/{key}");
       routes.add("GET " + (path.isEmpty() ? "/" : path) + "?key={key}");
@@ -90,6 +97,47 @@ final class RouteCandidates {
         .distinct()
         .sorted(Comparator.comparing(route -> !route.contains("{key}")))
         .toList();
+  }
+
+  /**
+   * Each names a key. One in a query or a body goes only to a path that is known to take keys, or
+   * is named for deletes: another path might ignore the key, and delete everything.
+   */
+  static List<String> deletes(JsonNode api, String write, String read) {
+    List<String> routes = described(api, List.of("delete", "post"));
+    routes.removeIf(route -> route.startsWith("POST ") && !hasDeletingPath(route));
+    routes.add("DELETE " + target(read));
+    if (!target(write).contains("{value}")) {
+      routes.add("DELETE " + target(write));
+    }
+    List<String> verbs = List.of("/delete", "/del", "/remove", "/api/delete");
+    for (String path : paths(verbs.toArray(String[]::new))) {
+      routes.add("DELETE " + path + "/{key}");
+    }
+    for (String path : verbs) {
+      routes.add("POST " + path + "/{key}");
+      for (String method : List.of("DELETE ", "POST ")) {
+        routes.add(method + path + " " + KEY_JSON);
+        routes.add(method + path + "?key={key}");
+        routes.add(method + path + " key={key}");
+      }
+    }
+    if (!target(write).contains("{")) {
+      routes.add("DELETE " + target(write) + "/{key}");
+      routes.add("DELETE " + target(write) + " " + KEY_JSON);
+      routes.add("DELETE " + target(write) + "?key={key}");
+    }
+    routes.removeIf(route -> !route.contains("{key}") || route.contains("{value}"));
+    return routes.stream().distinct().toList();
+  }
+
+  /** The path and the query. */
+  private static String target(String route) {
+    return route.split(" +", 3)[1];
+  }
+
+  private static boolean hasDeletingPath(String route) {
+    return target(route).matches(DELETING);
   }
 
   private static List<String> paths(String... verbs) {

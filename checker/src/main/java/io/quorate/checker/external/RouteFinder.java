@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,10 @@ public final class RouteFinder {
   static final Duration STARTUP = Duration.ofMinutes(1);
 
   private static final String VALUE = TextValues.label(0);
+
+  /** A store that confirms this request confirms any. */
+  private static final String NO_ROUTE = "DELETE /quorate/no/such/route/{key}";
+
   private static final int MAX_WORKING_WRITES = 3;
   private static final int TIMED_WRITES = 8;
   private static final Duration SLACK = Duration.ofSeconds(2);
@@ -112,6 +117,41 @@ public final class RouteFinder {
         .orElse(new Routes(accepted, null, null, false));
   }
 
+  /**
+   * The request after which the leader lacks a key, whatever the response says. Failing that, a
+   * DELETE that the store confirms, so that the verdict can say that it has no effect.
+   */
+  public Optional<String> findDelete(NodeUrl leader, String write, String read) {
+    if (own.has("delete")) {
+      return Optional.of(own.values("delete").get(0));
+    }
+    String key = newKey();
+    String bystander = newKey();
+    if (!writes(leader, write, key, VALUE) || !writes(leader, write, bystander, VALUE)) {
+      return Optional.empty();
+    }
+    Optional<String> accepted = Optional.empty();
+    for (String delete : RouteCandidates.deletes(describe(leader).json(), write, read)) {
+      Response response = send(leader, delete, key, "");
+      if (lacks(leader, read, key)) {
+        return Optional.of(delete).filter(found -> has(leader, read, bystander, VALUE));
+      }
+      if (accepted.isEmpty()
+          && delete.startsWith("DELETE ")
+          && Acknowledgements.isSuccess(response, null)
+          && !Arrays.equals(response.body(), send(leader, read, key, "").body())) {
+        accepted = Optional.of(delete);
+      }
+    }
+    return accepted.filter(
+        delete -> !Acknowledgements.isSuccess(send(leader, NO_ROUTE, key, ""), null));
+  }
+
+  private boolean lacks(NodeUrl node, String read, String key) {
+    Response response = send(node, read, key, "");
+    return StoreNode.isUp(response) && !shows(response, read, key, VALUE);
+  }
+
   /** The mean time until all followers have a write; empty if one does not get it. */
   public OptionalDouble deliveryMs(NodeUrl leader, List<NodeUrl> followers, Routes routes) {
     String write = routes.write();
@@ -164,9 +204,14 @@ public final class RouteFinder {
   }
 
   private boolean has(NodeUrl node, String read, String key, String value) {
-    Response response = send(node, read, key, value);
+    return shows(send(node, read, key, value), read, key, value);
+  }
+
+  private static boolean shows(Response response, String read, String key, String value) {
+    JsonNode document = ValuePath.document(response);
     return Acknowledgements.hasSuccessStatus(response)
-        && ValuePath.find(ValuePath.document(response), key, value)
+        && ValuePath.find(document, key, value)
+            .filter(path -> path.read(document, key).contains(value))
             .filter(path -> path.hasKey() || read.contains("{key}"))
             .isPresent();
   }

@@ -8,6 +8,7 @@ final class RunningStore {
   final StoreClient client;
   final StoreCommands commands;
   final QuorumSwitch quorumSwitch;
+  final Settler settler;
   private final LeaderRestart leaderRestart;
   private Trial trial;
 
@@ -23,6 +24,7 @@ final class RunningStore {
     this.client = client;
     this.commands = commands;
     this.quorumSwitch = quorumSwitch;
+    settler = new Settler(file, client);
     leaderRestart = new LeaderRestart(file, client, quorumSwitch, commands);
     quorumSwitch.set(quorum);
     trial = new Trial(file, client, quorumSwitch, null);
@@ -49,6 +51,10 @@ final class RunningStore {
   /** The leader, then the followers that this machine can reach. */
   List<StoreNode> nodes() {
     return trial.nodes();
+  }
+
+  StoreNode leader() {
+    return nodes().get(0);
   }
 
   List<StoreNode> followers() {

@@ -75,7 +75,7 @@ final class Settler {
   }
 
   private static boolean isWrong(Snapshot state, KeyLog log) {
-    return !state.differing().isEmpty() || !state.lost(log).isEmpty();
+    return !state.differing(log).isEmpty() || !state.lost(log).isEmpty();
   }
 
   private void shorten() {

@@ -27,6 +27,8 @@ record StoreNode(
     int missingStatus)
     implements MismatchCounter.Replica {
   private static final String ANY_KEY = "quorate_ping";
+  private static final List<Integer> GONE =
+      List.of(HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_GONE);
 
   /** Sends one request at a time, because the server's backlog may be small. */
   @Override
@@ -82,7 +84,11 @@ record StoreNode(
    */
   Optional<Map<String, String>> values(Response response, List<String> keys) {
     if (!Acknowledgements.hasSuccessStatus(response)) {
-      return response.status() == missingStatus ? Optional.of(Map.of()) : Optional.empty();
+      // A store may respond differently for a deleted key than for one that it never had.
+      boolean missing =
+          response.status() == missingStatus
+              || (request.hasKey() && GONE.contains(response.status()));
+      return missing ? Optional.of(Map.of()) : Optional.empty();
     }
     JsonNode document = ValuePath.document(response);
     Map<String, String> values = new HashMap<>();

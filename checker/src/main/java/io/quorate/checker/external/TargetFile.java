@@ -35,6 +35,7 @@ public final class TargetFile {
           "read.value",
           "follower.read",
           "follower.read.value",
+          "delete",
           "quorum.request",
           "quorum.command",
           "quorum.server",
@@ -49,6 +50,7 @@ public final class TargetFile {
   public static final String WRITE_EXAMPLE =
       "POST /set {\"key\": \"{key}\", \"value\": \"{value}\"}";
   public static final String READ_EXAMPLE = "GET /get/{key}";
+  public static final String DELETE_EXAMPLE = "DELETE /kv/{key}";
   private static final int MAX_FOLLOWERS = 50;
   private static final double MAX_DELAY_MS = 10_000;
   private static final Duration STARTUP = Duration.ofMinutes(2);
@@ -56,6 +58,8 @@ public final class TargetFile {
 
   /** Longer than the 30 s for which a JVM caches an address, and many calls wait for a response. */
   private static final Duration OUTAGE = Duration.ofSeconds(32);
+
+  private static final Duration MIN_PATIENCE = Duration.ofSeconds(6);
 
   private static final Pattern PORTS = Pattern.compile("(.*:)(\\d{1,5})\\p{Pd}(\\d{1,5})(/.*)?");
   private static final Pattern DELAY =
@@ -110,8 +114,12 @@ public final class TargetFile {
   final @Nullable Setting success;
   final Read leaderRead;
   final Read followerRead;
+  final @Nullable RequestTemplate delete;
   final Quorum quorum;
-  final @Nullable FollowerCommands followerCommands;
+
+  /** One pair for each follower that can be stopped. */
+  final List<FollowerCommands> followerCommands;
+
   final Duration startup;
   final Duration settle;
 
@@ -170,14 +178,9 @@ public final class TargetFile {
             ? new Read(leaderRead.request(), ownValue == null ? leaderRead.value() : ownValue)
             : new Read(parseRead(ownRead), ownValue);
     quorum = parseQuorum(file.optional("quorum.request", "quorum.command", "quorum.server"));
-    followerCommands =
-        file.all("follower.stop", "follower.start").isEmpty()
-            ? null
-            : new FollowerCommands(
-                CommandTemplate.parse(
-                    file.required("follower.stop", "docker compose kill follower1")),
-                CommandTemplate.parse(
-                    file.required("follower.start", "docker compose start follower1")));
+    Setting deleteLine = file.optional("delete");
+    delete = deleteLine == null ? null : parseDelete(deleteLine);
+    followerCommands = parseFollowerCommands(file);
     startup = duration(file.optional("startup"), STARTUP);
     settle = duration(file.optional("settle"), SETTLE.plus(longestDelay().multipliedBy(count)));
     Duration givenOutage = duration(file.optional("outage"), OUTAGE);
@@ -257,6 +260,33 @@ public final class TargetFile {
     return new RequestTemplate(setting, headers, READ_EXAMPLE);
   }
 
+  private RequestTemplate parseDelete(Setting setting) throws CommandException {
+    if (!Placeholders.in(setting.value()).equals(Set.of("key"))) {
+      throw setting.invalid("a request with {key}, such as " + DELETE_EXAMPLE);
+    }
+    return new RequestTemplate(setting, headers, DELETE_EXAMPLE);
+  }
+
+  private static List<FollowerCommands> parseFollowerCommands(SettingsFile file)
+      throws CommandException {
+    List<Setting> stops = file.all("follower.stop");
+    List<Setting> starts = file.all("follower.start");
+    if (stops.size() != starts.size()) {
+      throw CommandException.badUsage(
+          file.file
+              + (stops.size() < starts.size()
+                  ? ": follower.stop is missing; add a line such as follower.stop = docker compose kill follower1 for each follower.start"
+                  : ": follower.start is missing; add a line such as follower.start = docker compose start follower1 for each follower.stop"));
+    }
+    List<FollowerCommands> pairs = new ArrayList<>();
+    for (int at = 0; at < stops.size(); at++) {
+      pairs.add(
+          new FollowerCommands(
+              CommandTemplate.parse(stops.get(at)), CommandTemplate.parse(starts.get(at))));
+    }
+    return pairs;
+  }
+
   private Quorum parseQuorum(@Nullable Setting setting) throws CommandException {
     if (setting == null) {
       return new Fixed();
@@ -292,6 +322,9 @@ public final class TargetFile {
         .map(request -> request.setting().text())
         .distinct()
         .forEach(lines::add);
+    if (delete != null) {
+      lines.add(delete.setting().text());
+    }
     if (quorum instanceof ByRequest by) {
       lines.add(by.request().setting().text());
     }
@@ -305,6 +338,11 @@ public final class TargetFile {
   /** The followers, with the delay that the store injects. */
   public Topology topology() {
     return topology;
+  }
+
+  /** How long a write of the history may take. The store's own timeout must be able to expire. */
+  Duration patience() {
+    return Collections.max(List.of(MIN_PATIENCE, settle.multipliedBy(2)));
   }
 
   Duration longestDelay() {

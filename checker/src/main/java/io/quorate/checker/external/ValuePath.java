@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  */
 record ValuePath(List<String> steps) {
   private static final String KEY = "{key}";
+  private static final List<String> TOMBSTONES =
+      List.of("deleted", "is_deleted", "isDeleted", "tombstone");
 
   static ValuePath parse(String text) {
     return new ValuePath(
@@ -67,10 +69,13 @@ record ValuePath(List<String> steps) {
     return steps.contains(KEY);
   }
 
-  /** The text at this path; empty if there is none. */
+  /** The text at this path; empty if there is none, or if its entry is marked as deleted. */
   String read(JsonNode document, String key) {
     JsonNode node = document;
     for (String step : steps) {
+      if (TOMBSTONES.stream().map(node::path).anyMatch(JsonNode::booleanValue)) {
+        return "";
+      }
       node = child(node, step, key);
     }
     return node.isTextual() ? node.asText() : "";

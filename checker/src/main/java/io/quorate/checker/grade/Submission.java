@@ -28,9 +28,10 @@ public record Submission(String name, Path folder, Path results) {
 
   /**
    * Results of another edition are not reused. Those of the first name classmates, and only one
-   * cause of a failure. Those of the second may pass a store that fails late in an outage.
+   * cause of a failure. Those of the second may pass a store that fails late in an outage. Those of
+   * the third rest on the stop of one follower, and on no delete.
    */
-  private static final int EDITION = 3;
+  private static final int EDITION = 4;
 
   /** The stores that earlier runs have begun to grade into this directory. */
   public static List<Submission> in(Path directory) throws IOException {

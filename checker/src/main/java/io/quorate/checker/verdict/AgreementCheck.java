@@ -62,7 +62,7 @@ public final class AgreementCheck {
     if (settled.keys().isEmpty()) {
       return;
     }
-    List<String> keys = settled.differing();
+    List<String> keys = settled.differing(log);
     compared += settled.keys().size();
     differing += keys.size();
     races += writes == Writes.RACING ? 1 : 0;

@@ -24,6 +24,8 @@ public final class Evidence {
   private final RetentionCheck retention = new RetentionCheck();
   private final ConcurrencyCheck concurrency;
   private final StabilityCheck stability = new StabilityCheck();
+  private final OutageCheck outage;
+  private final DeleteCheck deletes;
 
   /** The verdicts of the experiments that decide on their own. */
   private final Map<Question, Audit.Verdict> decided = new EnumMap<>(Question.class);
@@ -42,6 +44,8 @@ public final class Evidence {
     this.quorums = quorums;
     this.setByCommand = setByCommand;
     agreement = new AgreementCheck(delays.followers());
+    outage = new OutageCheck(delays.followers());
+    deletes = new DeleteCheck(delays.followers());
     concurrency = new ConcurrencyCheck(delays, Collections.max(quorums));
   }
 
@@ -69,6 +73,32 @@ public final class Evidence {
     return stability;
   }
 
+  public OutageCheck outage() {
+    return outage;
+  }
+
+  public DeleteCheck deletes() {
+    return deletes;
+  }
+
+  /** Enters the verdict on deletes, once no more of them will be sent. */
+  public void decideDeletes() {
+    decided.put(Question.DELETES, deletes.judge(agreement.judge().findings()));
+  }
+
+  /**
+   * Adds a key of the history that has lost its confirmed write, under the question it concerns.
+   */
+  public void addLoss(int quorum, String key, Snapshot state, KeyLog log) {
+    if (!state.erased(key, log).isEmpty()) {
+      retention.addErased(quorum, key, state, log);
+    } else if (log.wasDeleted(key)) {
+      deletes.addLost(quorum, key, state, log);
+    } else {
+      retention.add(quorum, state, log);
+    }
+  }
+
   public boolean needsConcurrentRound(int quorum, int attempts) {
     return quorum == Collections.max(quorums) && concurrency.needsRound(attempts, probes);
   }
@@ -85,11 +115,11 @@ public final class Evidence {
   }
 
   private boolean mayHaveLargestConstant(Audit.Verdict latency) {
-    Audit.Verdict outage = decided.get(Question.OUTAGE);
+    Audit.Verdict stopped = decided.get(Question.OUTAGE);
     boolean needsAll =
         latency.outcome() == Audit.Outcome.INCONCLUSIVE
-            && outage != null
-            && outage.outcome() == Audit.Outcome.FAIL;
+            && stopped != null
+            && stopped.outcome() == Audit.Outcome.FAIL;
     return setByCommand && !constantRuledOut && (needsAll || LatencyCheck.waitsForAll(latency));
   }
 

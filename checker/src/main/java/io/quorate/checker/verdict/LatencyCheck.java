@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -58,6 +59,11 @@ public final class LatencyCheck {
 
   private Audit.Verdict judge() {
     Audit.Verdict timed = judgeByTime();
+    // By time alone, a fixed follower can pass for a correct store with much overhead.
+    Optional<String> fixed = FixedFollower.in(delays, probes);
+    if (timed.outcome() != Audit.Outcome.FAIL && fixed.isPresent()) {
+      return fixedFollower(fixed.get());
+    }
     return timed.outcome() != Audit.Outcome.INCONCLUSIVE
         ? timed
         : WaitModel.shownByReads(delays, probes)
@@ -209,6 +215,14 @@ public final class LatencyCheck {
         blind
             ? " Not all followers could be read, so this holds only if the target file's delay is right."
             : "");
+  }
+
+  private Audit.Verdict fixedFollower(String observation) {
+    return new Audit.Verdict(
+        Audit.Outcome.FAIL,
+        "fixed_follower",
+        "The store always waits for the same follower, however slow it is. " + observation,
+        evidence(WaitModel.correct(delays)));
   }
 
   private Audit.Verdict wrongDelay(String observation) {

@@ -38,6 +38,8 @@ public final class Remedies {
           "Usually a loop sleeps or awaits each call before it starts the next, or a blocking call runs inside an async function. Start all calls first, each with its own delay, and then take the first w to complete.";
       case "fixed_order" ->
           "Usually the leader calls only the first w followers, or awaits the calls in the order of its list. Call all followers, and take the results in the order of completion, as as_completed does.";
+      case "fixed_follower" ->
+          "Usually the leader treats one follower as synchronous, and awaits that call before it counts the others. Call all followers at once, and respond at the w-th acknowledgement, whichever follower sends it.";
       case "counts_leader" ->
           "Usually the count of acknowledgements starts at 1, for the leader's own copy. Start it at 0, or, if the quorum is meant to count the leader, write {w+1} in the target file.";
       case "shared_delay" ->
@@ -56,6 +58,20 @@ public final class Remedies {
           "Usually versions are compared the wrong way round or as text, two writes get the same timestamp, or a key is stored only if it is absent. Number the writes with a counter, and replace a value whenever the new number is higher.";
       case "writes_lost" ->
           "Usually the leader replicates a write without storing it, or concurrent requests share a variable or replace the whole map. Store each write on the leader, under a lock, before confirming it.";
+      case "refusal_erases_value" ->
+          "Usually the leader rolls back a write that missed its quorum by deleting the key, which also removes the earlier value. Leave the refused write in place, or restore the earlier value under a new version.";
+      case "deletes_fail" ->
+          "Usually the delete handler throws, calls a route that the followers lack, or needs every follower. Send a delete down the same path as a put, as a write without a value.";
+      case "deletes_ignored" ->
+          "Usually the handler replicates the delete without applying it on the leader, or reads do not check the mark of a deleted key. Apply the delete on the leader, and let every read treat a deleted key as missing.";
+      case "deletes_not_replicated" ->
+          "Usually the leader removes only its own copy, or the followers ignore a message without a value or a new version. Replicate a delete like a put, with the next version.";
+      case "write_after_delete_lost" ->
+          "Usually a delete also removes the key's version on the leader, so the next put starts at 1 and the followers ignore it. Take versions from one counter, or keep the version of a deleted key.";
+      case "deletes_out_of_order" ->
+          "Usually a follower forgets the version of a deleted key, so a late put brings the key back, or it applies a late delete without comparing versions. Give a delete the next version, store it as a tombstone, and keep the higher version as for a put.";
+      case "deletes_skip_quorum" ->
+          "Usually the leader replicates a delete in the background, or ignores the count of its acknowledgements. Wait for w followers as for a put, and respond with an error such as 503 otherwise.";
       case "one_at_a_time" ->
           "Usually the leader holds a lock while it replicates, runs a server with one thread, or makes a blocking call inside an async function. Lock only to assign the version and store the value, and use a threaded server or await the calls.";
       case "queued" ->
@@ -73,7 +89,7 @@ public final class Remedies {
       case "fails_later" ->
           "Usually calls to the stopped follower hang until they have used up a pool or filled a queue, or they begin to fail at once when its cached address expires, and one failed call fails the write. Give each call a short timeout and each follower its own pool or queue, never block on a full one, and respond as soon as w other calls have succeeded.";
       case "confirms_without_quorum" ->
-          "Usually the leader counts failed calls or itself, lowers the quorum to the followers that respond, or reports success after a timeout. Respond with an error such as 503 unless w followers have acknowledged; if the body already says so, set write.success in the target file.";
+          "Usually the leader counts failed calls, itself or one fixed follower, lowers the quorum to the followers that respond, or reports success after a timeout. Respond with an error such as 503 unless w followers have acknowledged; if the body already says so, set write.success in the target file.";
       case "stays_behind" ->
           "Usually the leader sends each write once, and a follower starts empty. The assignment does not ask for more, but a follower could fetch the leader's data when it starts, and keep the higher version of each key.";
       default -> null;

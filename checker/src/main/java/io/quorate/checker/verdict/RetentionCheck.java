@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * with the leader, and so cannot see a write that all nodes have lost.
  */
 public final class RetentionCheck {
-  private record Loss(boolean overwrite, String line, Timeline timeline) {}
+  private record Loss(String summary, String line, Timeline timeline) {}
 
   private final Set<String> findings = new LinkedHashSet<>();
   private int compared;
@@ -31,20 +31,32 @@ public final class RetentionCheck {
     compared += settled.keys().size();
     overwritten += (int) settled.keys().stream().filter(log::wasOverwritten).count();
     for (String key : settled.lost(log)) {
-      lost++;
-      findings.add(log.wasWritten(key, leader.get(key)) ? "overwrites_lost" : "writes_lost");
-      if (first == null) {
-        first =
-            new Loss(
-                log.wasWritten(key, leader.get(key)),
-                "w="
-                    + quorum
-                    + ": the leader confirmed "
-                    + log.lastSent(key)
-                    + ", but "
-                    + settled.describe(key),
-                log.timeline(key, quorum, settled));
-      }
+      boolean overwrite = log.wasWritten(key, leader.get(key));
+      addLoss(
+          overwrite ? "overwrites_lost" : "writes_lost",
+          overwrite
+              ? "A key kept its old value, although a later write was confirmed."
+              : "A key is missing, or has a value that was never written to it.",
+          settled.contradiction(key, quorum, log),
+          log.timeline(key, quorum, settled));
+    }
+  }
+
+  /** Adds a key whose confirmed value some nodes have lost through an unconfirmed write. */
+  void addErased(int quorum, String key, Snapshot state, KeyLog log) {
+    compared++;
+    addLoss(
+        "refusal_erases_value",
+        "A write that was not confirmed took away the confirmed value before it.",
+        state.contradiction(key, quorum, log),
+        log.timeline(key, quorum, state.nodes().keySet(), state.erased(key, log)::contains));
+  }
+
+  private void addLoss(String finding, String summary, String line, Timeline timeline) {
+    lost++;
+    findings.add(finding);
+    if (first == null) {
+      first = new Loss(summary, line, timeline);
     }
   }
 
@@ -57,9 +69,8 @@ public final class RetentionCheck {
                   + lost
                   + " of "
                   + Numbers.count(compared, "key")
-                  + (first.overwrite()
-                      ? ". A key kept its old value, although a later write was confirmed."
-                      : ". A key is missing, or has a value that was never written to it."),
+                  + ". "
+                  + first.summary(),
               List.of(first.line()))
           .withCauses(findings)
           .withRemedy(Remedies.of(findings))

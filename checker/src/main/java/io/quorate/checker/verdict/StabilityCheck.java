@@ -53,9 +53,10 @@ public final class StabilityCheck {
     return crash != null;
   }
 
-  /** Whether at most one write has failed, as the first one after a start may. */
-  public synchronized boolean isReliable() {
-    return experiments.failed + load.failed <= 1;
+  /** The share of failed writes. One does not count, because the first after a start may fail. */
+  public synchronized double failureRate() {
+    long failed = experiments.failed + load.failed;
+    return failed <= 1 ? 0 : (double) failed / (experiments.writes + load.writes);
   }
 
   public synchronized Audit.Verdict judge() {

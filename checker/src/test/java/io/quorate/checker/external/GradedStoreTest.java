@@ -31,6 +31,9 @@ final class GradedStoreTest {
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final Path path;
 
+  /** Where a POST deletes a key. */
+  private volatile String deletePath = "/unusual/";
+
   GradedStoreTest(@TempDir Path directory) throws IOException {
     path = directory.resolve("derived");
     Map<String, byte[]> data = new ConcurrentHashMap<>();
@@ -44,6 +47,9 @@ final class GradedStoreTest {
                 && key.startsWith("/leader/odd/")
                 && exchange.getRequestHeaders().containsKey("X-Key")) {
               data.put(key, body);
+            }
+            if (exchange.getRequestMethod().equals("POST")) {
+              data.remove(key.replace(deletePath, "/odd/"));
             }
             exchange.sendResponseHeaders(data.containsKey(key) ? 200 : 404, 0);
             exchange.getResponseBody().write(data.getOrDefault(key, new byte[0]));
@@ -100,6 +106,17 @@ final class GradedStoreTest {
     assertThatThrownBy(() -> trial("follower.read = GET /wrong"))
         .hasMessageContaining(Corrections.PLACE + ": follower.read = GET /wrong")
         .hasMessageNotContaining(path.toString());
+  }
+
+  @Test
+  void routeForDeletesIsTheOneThatRemovesTheKey() throws Exception {
+    var finder = new RouteFinder(http, stop, new Corrections(Files.writeString(path, ROUTES)));
+    String write = "PUT /odd/{key} {value}";
+    // The store responds to DELETE as to GET, with status 200.
+    assertThat(finder.findDelete(url("leader"), write, "GET /odd/{key}")).isEmpty();
+    deletePath = "/remove/";
+    assertThat(finder.findDelete(url("leader"), write, "GET /odd/{key}"))
+        .contains("POST /remove/{key}");
   }
 
   @Test

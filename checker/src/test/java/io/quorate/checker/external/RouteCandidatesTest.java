@@ -33,6 +33,17 @@ final class RouteCandidatesTest {
   }
 
   @Test
+  void deletesNameAKeyAndAreNeverTakenForReads() {
+    String api =
+        "{'paths': {'/items/{id}': {'delete': {}}, '/items': {'delete': {}}, '/replicate/{key}': {'delete': {}}, '/remove/{key}': {'post': {}, 'get': {}}}}";
+    JsonNode parsed = Json.parse(api.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    assertThat(RouteCandidates.deletes(parsed, "PUT /odd/{key} {value}", "GET /dump"))
+        .startsWith("DELETE /items/{key}", "POST /remove/{key}", "DELETE /odd/{key}")
+        .allMatch(route -> route.contains("{key}") && !route.contains("replicate"));
+    assertThat(RouteCandidates.reads(parsed)).doesNotContain("GET /remove/{key}");
+  }
+
+  @Test
   void optionalFieldsAreLeftOutAndAUsualNameComesFirst() {
     String post = "{'post': {" + BODY + "}}";
     String api =

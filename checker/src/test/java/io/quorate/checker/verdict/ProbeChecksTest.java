@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Judges simulated stores, on idle and on overloaded machines. */
@@ -113,6 +114,33 @@ final class ProbeChecksTest {
       assertThat(List.of(LatencyCheck.judge(DELAYS, probes), QuorumCheck.judge(DELAYS, probes)))
           .as("seed %s, %s", seed, machine)
           .noneMatch(verdict -> verdict.outcome() == Audit.Outcome.FAIL);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,true", "1,false", "0,false"})
+  void leaderThatWaitsForOneFixedFollowerIsNamedUnlessThatOneIsFast(int share, boolean first) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      List<Probe> probes = new ArrayList<>();
+      for (int at = 0; at < 75; at++) {
+        int quorum = 1 + at % 5;
+        double fixedMs = share * random.nextDouble(1_000);
+        double[] others =
+            random.doubles(4, 0, 1_000).map(ms -> first ? fixedMs + ms : ms).toArray();
+        double[] sorted = Arrays.stream(others).sorted().toArray();
+        double waitMs = quorum == 1 ? fixedMs : Math.max(fixedMs, sorted[quorum - 2]);
+        List<String> lacking =
+            IntStream.range(0, 4)
+                .filter(n -> others[n] > waitMs + 15)
+                .mapToObj(n -> "f" + n)
+                .toList();
+        probes.add(new Probe(quorum, "key", waitMs + 10, 5, 5 - lacking.size(), lacking, ""));
+      }
+      String found = LatencyCheck.judge(DELAYS, probes).finding();
+      assertThat(found.equals("fixed_follower"))
+          .as("seed %s: %s", seed, found)
+          .isEqualTo(share > 0);
     }
   }
 

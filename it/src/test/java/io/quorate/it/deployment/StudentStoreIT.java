@@ -45,7 +45,7 @@ final class StudentStoreIT {
 
   /** On a busy machine, the verdicts that rely on timing may stay open. */
   private static final String CORRECT =
-      ",(pass|inconclusive),.*,converged,.*,writes_kept,.*,refuses_writes,pass,quorum_enforced,fail,stays_behind,.*";
+      ",(pass|inconclusive),.*,converged,.*,writes_kept,.*,refuses_writes,pass,quorum_enforced,fail,stays_behind,.*,pass,deletes_applied.*";
 
   @AutoClose
   private final ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -124,7 +124,7 @@ final class StudentStoreIT {
         .satisfiesExactly(
             row -> assertThat(row).matches("ann" + CORRECT),
             row -> assertThat(row).startsWith("bob,fail,").contains("accepts_writes"),
-            row -> assertThat(row).startsWith("cyd,none,").contains("does not build"),
+            row -> assertThat(row).startsWith("cyd,none,").contains("does not build", "forgotten.txt"),
             row -> assertThat(row).matches("dan" + CORRECT));
     assertThat(report("ann")).contains("raises it to 0-300 ms");
     assertThat(report("cyd")).contains("forgotten.txt");

@@ -20,7 +20,7 @@ import io.quorate.loadgen.sweep.report.SweepReport;
 import io.quorate.loadgen.sweep.statistics.Figures;
 import io.quorate.loadgen.sweep.store.SweepTarget;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
@@ -102,8 +102,10 @@ public final class SweepRun {
   /** Prepares each quorum, which runs the target's experiments, but sends no load. */
   private @Nullable String examine() {
     String cutShort = null;
-    // The store has the largest quorum already.
-    for (int quorum : plan.quorums().stream().sorted(Comparator.reverseOrder()).toList()) {
+    // The store has the largest quorum already, and the outages begin with the second largest.
+    List<Integer> quorums = new ArrayList<>(plan.quorums().stream().sorted().toList());
+    Collections.rotate(quorums, 1);
+    for (int quorum : quorums) {
       Pass pass = new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1);
       cutShort = cutShort == null ? target.prepare(pass) : cutShort;
     }
