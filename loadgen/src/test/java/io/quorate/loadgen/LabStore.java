@@ -70,7 +70,7 @@ final class LabStore implements AutoCloseable {
      * Never repairs a follower, which keeps its data. But calls to a stopped one hang for a while.
      */
     CALLS_HANG,
-    /** Calls to a stopped follower never return their connection, of which there are twelve. */
+    /** Calls to a stopped follower never return their connection, of which there are 14. */
     LEAKS_CONNECTIONS,
     CONFIRMS_WITHOUT_QUORUM,
     /** Gives up on a stopped follower after one failed write, and lowers the quorum. */
@@ -110,7 +110,7 @@ final class LabStore implements AutoCloseable {
   private final ExecutorService replication;
   private final AtomicLong versions = new AtomicLong();
   private final AtomicInteger writing = new AtomicInteger();
-  private final AtomicInteger connections = new AtomicInteger(12);
+  private final AtomicInteger connections = new AtomicInteger(14);
   private final Object turn = new Object();
   private volatile int quorum;
 

@@ -17,7 +17,10 @@ final class QuorumInReach {
   /** Once the time of a long stop is over, this many puts in a row must be confirmed. */
   private static final int LAST_PUTS = 8;
 
-  /** The same for a short stop: more than the first put of each client. */
+  /** A long stop has at least this many puts, even if the store is slow or the outage short. */
+  private static final int MIN_PUTS = 16;
+
+  /** The puts in a row that end a short stop: more than the first put of each client. */
   private static final int SHORT_PUTS = 5;
 
   /** A store with long delays gets more clients, so that it also gets a few hundred writes. */
@@ -130,7 +133,9 @@ final class QuorumInReach {
   }
 
   private boolean isSteady(int needed) {
-    return puts.confirmedInARow() >= needed && (!deletes.hasJustFailed() || deletes.isFailing());
+    return puts.confirmedInARow() >= needed
+        && (!isLong || puts.sent() >= MIN_PUTS)
+        && (!deletes.hasJustFailed() || deletes.isFailing());
   }
 
   /** Each client writes, and reads its key from the leader. */

@@ -97,7 +97,7 @@ public final class Availability {
     return failedInARow > 0;
   }
 
-  int sent() {
+  public int sent() {
     return sent;
   }
 
