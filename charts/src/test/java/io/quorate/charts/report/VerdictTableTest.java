@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Audit.Question;
+import io.quorate.charts.Timeline;
 import io.quorate.charts.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,13 @@ final class VerdictTableTest {
     List<String> marked = Files.readAllLines(directory.resolve(VerdictTable.CSV));
     assertThat(marked).startsWith(plain.get(0) + ",advisory", plain.get(1) + ",");
     assertThat(marked.get(2)).startsWith("bob,pass,").endsWith(",\"agreement outage\"");
+  }
+
+  @Test
+  void writeInAnOlderTimelineCountsAsConfirmed() throws IOException {
+    String json = "{\"value\": \"kiwi\", \"sent_ms\": 0, \"confirmed_ms\": 1}";
+    assertThat(Json.MAPPER.readValue(json, Timeline.Write.class))
+        .isEqualTo(new Timeline.Write("kiwi", 0, 1, false));
   }
 
   @Test

@@ -173,7 +173,7 @@ public final class OutageCheck {
                     + tally.confirmed
                     + " of "
                     + tally.sent
-                    + " without "
+                    + " during the stop of "
                     + String.join(", then ", tally.stopped)
                     + ". The longest stop lasted "
                     + seconds(tally.longestNanos)
