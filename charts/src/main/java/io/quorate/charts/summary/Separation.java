@@ -27,7 +27,8 @@ final class Separation {
     if (before == null || after == null) {
       return Optional.empty();
     }
-    Optional<Interval> ratio = ratios(from, to).map(ratios -> ratios.of(statistic));
+    Optional<Interval> ratio =
+        ratios(from, to).flatMap(ratios -> Optional.ofNullable(ratios.of(statistic)));
     if (ratio.isPresent()) {
       return Optional.of(difference(before.us(), after.us(), ratio.get()));
     }
@@ -40,7 +41,8 @@ final class Separation {
 
   /** The interval of the second throughput minus the first; empty if unknown. */
   Optional<Interval> throughput(Sweep.Result from, Sweep.Result to) {
-    Optional<Interval> ratio = ratios(from, to).map(QuorumRatios::perSecond);
+    Optional<Interval> ratio =
+        ratios(from, to).flatMap(ratios -> Optional.ofNullable(ratios.perSecond()));
     if (ratio.isPresent()) {
       return Optional.of(difference(from.perSecond(), to.perSecond(), ratio.get()));
     }
