@@ -24,9 +24,9 @@ final class Side implements AutoCloseable {
   private final String name;
   private final Links links;
   private final KillableNodes nodes;
-  private final NodeUrl leader;
-  private final long epoch;
   private final Map<Language, ApplicationProcess> drivers = new EnumMap<>(Language.class);
+  private NodeUrl leader;
+  private long epoch;
   private long lastResponseNanos = System.nanoTime();
 
   private Side(Bench bench, String name, Links links, KillableNodes nodes) throws CommandException {
@@ -35,7 +35,6 @@ final class Side implements AutoCloseable {
     this.links = links;
     this.nodes = nodes;
     leader = nodes.awaitLeader(bench);
-    epoch = bench.statusNumber(leader, "epoch");
   }
 
   /** Starts the nodes, and waits until they have a leader. */
@@ -72,7 +71,10 @@ final class Side implements AutoCloseable {
     }
   }
 
-  void narrowLinks() {
+  /** Narrows the links of the node that leads now. That node must lead until the end. */
+  void settle() throws CommandException {
+    leader = nodes.awaitLeader(bench);
+    epoch = bench.statusNumber(leader, "epoch");
     links.narrow(leader);
   }
 
@@ -102,9 +104,12 @@ final class Side implements AutoCloseable {
   }
 
   /** Another leader would have other links, and would not get the bulk load. */
-  void requireFirstLeader() throws CommandException {
+  void requireSameLeader() throws CommandException {
     if (bench.statusNumber(leader, "epoch") != epoch) {
-      throw CommandException.failed("the nodes of " + name + " held an election");
+      throw CommandException.failed(
+          "the nodes of "
+              + name
+              + " held an election: load alone caused it, unless the machine was busy");
     }
   }
 

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
  * @param failures the cause of each call that failed
  */
 record Timings(List<Double> millis, List<String> failures) {
+  private static final int MAX_BATCHES = 10;
+
   Timings {
     millis = List.copyOf(millis);
     failures = List.copyOf(failures);
@@ -43,17 +45,30 @@ record Timings(List<Double> millis, List<String> failures) {
 
   /** Unlike a median, the mean does not jump where calls take either one fsync or two. */
   double mean() {
-    return millis.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
+    return meanOf(millis);
   }
 
-  /** Half the width of the mean's 95 % confidence interval. Infinite for a single call. */
+  /**
+   * Half the width of the mean's 95 % confidence interval. Infinite for a single call. Consecutive
+   * calls wait in the same queue, so only the means of whole batches count as independent.
+   */
   double margin() {
-    int count = millis.size();
+    int count = Math.min(millis.size(), MAX_BATCHES);
     if (count < 2) {
       return Double.POSITIVE_INFINITY;
     }
-    double mean = mean();
-    double squares = millis.stream().mapToDouble(each -> (each - mean) * (each - mean)).sum();
+    List<Double> batches = new ArrayList<>();
+    for (int batch = 0; batch < count; batch++) {
+      int from = batch * millis.size() / count;
+      int to = (batch + 1) * millis.size() / count;
+      batches.add(meanOf(millis.subList(from, to)));
+    }
+    double mean = meanOf(batches);
+    double squares = batches.stream().mapToDouble(each -> (each - mean) * (each - mean)).sum();
     return Confidence.student(count - 1L) * Math.sqrt(squares / (count - 1) / count);
+  }
+
+  private static double meanOf(List<Double> values) {
+    return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
   }
 }

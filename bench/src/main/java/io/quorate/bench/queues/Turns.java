@@ -37,8 +37,8 @@ final class Turns {
   /** Compiles the code while all links are wide, and then proves the final links. */
   void prepare() throws CommandException {
     burstToAllFollowers(WARM_UP_BURSTS);
-    own.narrowLinks();
-    other.narrowLinks();
+    own.settle();
+    other.settle();
     burstToAllFollowers(1);
   }
 
@@ -103,8 +103,8 @@ final class Turns {
   }
 
   private List<Cell> checked(List<Cell> cells) throws CommandException {
-    own.requireFirstLeader();
-    other.requireFirstLeader();
+    own.requireSameLeader();
+    other.requireSameLeader();
     return cells;
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.bench.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,6 +25,16 @@ final class CellTest {
   void writeIsJudgedAgainstTheOtherBuild(
       String situation, String own, String other, CellVerdict verdict) {
     assertThat(Cells.write(own, other).verdict()).as(situation).isEqualTo(verdict);
+  }
+
+  @Test
+  void oneStallIsNoiseHoweverManyCallsWaitForIt() {
+    String oneStall = "400 ".repeat(80) + "1400 ".repeat(20);
+    String regularDelays = "400 400 400 400 1400 ".repeat(20);
+
+    assertThat(Cells.write(oneStall.strip(), "400 400").verdict()).isEqualTo(CellVerdict.UNCLEAR);
+    assertThat(Cells.write(regularDelays.strip(), "400 400").verdict())
+        .isEqualTo(CellVerdict.SLOWER);
   }
 
   @ParameterizedTest(name = "{0}")
