@@ -184,7 +184,8 @@ export class ClusterPicture {
     const size = NAME_SIZES.find(px => names.every(name => textWidth(name, px) <= width)) ?? NAME_SIZES.at(-1);
     const name = shape('text', { x, y }, elided(node.name, names, width, size));
     name.style.fontSize = `${size}px`;
-    const state = shape('text', { x, y: y + 19, class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
+    const stateText = textWidth(node.state, 13) <= width ? node.state : node.state.replace(/, epoch .*/, '');
+    const state = shape('text', { x, y: y + 19, class: node.gone ? 'quiet bad' : 'quiet' }, stateText);
     const zone = node.zone ? shape('text', { x, y: y + 19 + ZONE_LINE, class: 'quiet' }, elided(`zone ${node.zone}`, nodes.map(one => one.zone ?? ''), width - 14, 13)) : null;
     const outline = [shape('title', {}, node.id), rect];
     const label = `${node.name}, ${node.zone ? `zone ${node.zone}, ` : ''}${node.state}`;

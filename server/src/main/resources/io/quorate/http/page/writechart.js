@@ -1,6 +1,6 @@
 // Draws the rate and the latency of writes, above the timeline's lanes.
 
-import { inMs, shape } from './dom.js';
+import { inMs, shape, textWidth } from './dom.js';
 import { clockTime, duration, rate } from './format.js';
 
 /** @import { TimeScale } from './timescale.js' */
@@ -123,11 +123,13 @@ function latencyTicks(topMs, plot) {
  * @param {string} current
  */
 function heading({ right }, top, title, current) {
+  const fits = textWidth(title, 15) + textWidth(current, 13) < right;
+  const shown = fits ? current : current.replace(/, .*/, '');
   return shape(
     'g',
     {},
     shape('text', { class: 'small strong', x: 0, y: top + 13 }, title),
-    shape('text', { class: 'small', x: right, y: top + 13, 'text-anchor': 'end' }, current),
+    shape('text', { class: 'small', x: right, y: top + 13, 'text-anchor': 'end' }, shown),
   );
 }
 
