@@ -116,10 +116,12 @@ final class PageEditorIT {
     client.put("lock", "first holder", "ttl=1h");
     open("lock");
     browser.awaitText("#holder", "Expires in");
-    assertThat(browser.text("#holder")).doesNotContain("Lock", "Held by");
+    assertThat(browser.text("#holder")).as("without an acquisition").doesNotContain("Lock", "Held");
 
-    client.put("lock", "second holder", "ttl=1h");
-    browser.awaitText("#outdated", "has changed since you read it");
+    client.delete("lock", "");
+    client.put("lock", "second holder", "ttl=1h&cas=0");
+    browser.awaitText("#holder", "Held by");
+    browser.awaitText("#outdated", "since you read it");
     screenshots("editor-outdated");
     browser.clickButton("Refresh");
     Eventually.asserted(() -> assertThat(value()).isEqualTo("second holder"));

@@ -2,7 +2,7 @@
 
 import { keyPath, readNewest, request } from './api.js';
 import { attachedKeysText } from './deletion.js';
-import { button, counted, element, inLocalTime, setText } from './dom.js';
+import { button, byId, counted, element, inLocalTime, setText } from './dom.js';
 import { EarlierValues } from './earliervalues.js';
 import { failureText, keyText, printable } from './format.js';
 import { guard } from './guard.js';
@@ -74,11 +74,11 @@ export class KeyEditor {
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.otherValue = element('div', { id: 'other-value' });
     this.choices = element('div', { class: 'row' });
-    this.outdated = element('p', { id: 'outdated', role: 'status' });
+    // In the heading, where the mark moves no button under the user's pointer.
+    this.outdated = byId('outdated');
     addEventListener('beforeunload', event => this.hasEdits && event.preventDefault());
     container.append(
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.readUnlessEdited())),
-      this.outdated,
       this.value.element,
       element('div', { class: 'row' },
         guard.protect(this.action('Write', key => this.writeText(key, this.seenOf(key)), 'main')),
@@ -172,8 +172,8 @@ export class KeyEditor {
     if (key !== this.shownKey || seen !== this.seen || this.key.readOnly || local || !(ok || status === 404)) return;
     this.comparedRevision = ok ? revisionOf(json) : undefined;
     if (ok ? seen && this.value.isSaved(bytesOf(json)) : !seen) return;
-    const change = !ok ? 'has expired or was deleted' : seen ? 'has changed' : 'was created';
-    setText(this.outdated, `The key ${change} since you read it. Select Read for its current state.`);
+    const change = !ok ? 'Gone' : seen ? 'Changed' : 'Created';
+    setText(this.outdated, `${change} since you read it`);
   }
 
   /** Records that the field shows what the key has now; null if it shows no key. */

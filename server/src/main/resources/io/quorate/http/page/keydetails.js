@@ -14,9 +14,6 @@ const HOLDER_INTERVAL_MS = 1000;
 const AUDIT_INTERVAL_MS = 3000;
 const SHOWN_WRITES = 8;
 const MINUTE_MS = 60_000;
-
-/** The two ages of a holder that has never renewed may differ by this much. */
-const ROUNDING_MS = 10;
 const UNCONFIRMED = 'The latest write of this key is not confirmed yet, and may never take effect.';
 const RESTRICTED = 'Only an administrator sees other clients.';
 
@@ -104,16 +101,17 @@ function showHolders(holders) {
  * @param {Holders} holders
  */
 function isHeld({ waiting, lease, attached_keys: attached = 0, holder }) {
-  const isRenewed = holder ? holder.held_ms > holder.renewed_ms_ago + ROUNDING_MS : false;
-  return waiting > 0 || attached > 0 || lease !== undefined || isRenewed;
+  // The leader knows the exact time only if it has seen a conditional write create the key.
+  const wasAcquired = holder?.held_at_least === false;
+  return waiting > 0 || attached > 0 || lease !== undefined || wasAcquired;
 }
 
 /** @param {Holders} holders */
-function headingOf({ waiting, attached_keys: attached }) {
-  if (waiting > 0) {
-    return 'Lock';
+function headingOf(holders) {
+  if (!isHeld(holders)) {
+    return 'When it expires';
   }
-  return attached ? 'Lease' : 'When it expires';
+  return holders.attached_keys || holders.lease !== undefined ? 'Lease' : 'Lock';
 }
 
 /** @param {Holders} holders */
