@@ -11,7 +11,7 @@ final class PageFilesTest {
   @Test
   void labSheetHasThePortsOfTheNodes() {
     assertThat(PageFiles.labSheet(List.of(9000, 9001, 9002)))
-        .contains(":9000/v1/kv/mine", ":9001/v1/kv/mine", ":[9000-9002]/v1/kv/race")
+        .contains(":9000/v1/kv/$key", ":9001/v1/kv/$key", ":[9000-9002]/v1/kv/race")
         .doesNotContain("808");
   }
 }
