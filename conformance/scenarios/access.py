@@ -156,6 +156,20 @@ def token_is_replaced(s: Stage) -> None:
 
 
 @scenario
+def token_is_replaced_under_an_idle_client(s: Stage) -> None:
+    """The requests for the status get the new token, so the client goes on learning of new nodes."""
+    s.cluster.token = "old"
+    file = s.file("old\n")
+    s.connected_client(token_file=str(file))
+    file.write_text("new\n", encoding="utf-8")
+    s.cluster.token = "new"
+    s.wait_for(
+        lambda: any(request.headers.get("authorization") == "Bearer new" for request in s.a.requests(is_status)),
+        "the client requests the status with the new token",
+    )
+
+
+@scenario
 def token_file_is_empty_for_a_moment(s: Stage) -> None:
     """While the file is rewritten, the last token stays in use."""
     s.cluster.token = "secret"

@@ -76,8 +76,11 @@ export class Router {
   async refresh(signal: AbortSignal): Promise<void> {
     const old = this.#route;
     const route = await this.#locate(old, now() + CONFIRMATION_MS + REFRESH_TIMEOUT_MS, signal).catch(ignore);
-    // If the route has changed meanwhile, a call has learned something newer.
-    if (route && this.#route === old) {
+    if (!route) {
+      // An idle client gets no other sign that its token was replaced.
+      await this.#transport.reloadToken(now() + CONFIRMATION_MS, signal);
+    } else if (this.#route === old) {
+      // Otherwise, a call has learned something newer.
       this.#adopt(route);
     }
     if (this.#wantsFollower && !signal.aborted) {

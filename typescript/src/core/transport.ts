@@ -34,6 +34,14 @@ export class Transport {
     return loading.then((loaded) => this.#sendWith(node, request, loaded, limit, scope));
   }
 
+  /** Never throws. */
+  async reloadToken(deadline: number, signal: AbortSignal): Promise<void> {
+    const { token, warn } = this.#settings;
+    if (token.canChange && !signal.aborted) {
+      await token.reload(deadline, signal, warn);
+    }
+  }
+
   /** Requests in flight still get their responses. */
   close(): void {
     this.#settings.sockets?.close();

@@ -48,7 +48,7 @@ test("of two tasks, a close fails only the one whose worker loops over a watch",
       keys.push(event.entry.key);
     }
   };
-  const reader = client.withLock("reader", { ttl: HOUR }, () => Promise.all([read()]));
+  const reader = client.withLock("reader", { ttl: HOUR }, () => Promise.all([read(), sleep(1)]));
   const other = client.withLock("other", { ttl: HOUR }, async () => {
     await eventually(() => isReading);
     void client.close();

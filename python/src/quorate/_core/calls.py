@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Sequence
-from contextlib import suppress
 from typing import Callable, Generic, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError, RejectedError, UnavailableError, UnknownOutcomeError
@@ -209,8 +208,5 @@ class Call(Generic[T]):
         return error
 
     async def _has_new_token(self, refused: str, deadline: float) -> bool:
-        credentials = self._calls.credentials
-        if credentials.has_token_file:
-            with suppress(NetworkError):
-                await self._calls.runtime.offload(credentials.reload_token, deadline)
-        return credentials.token != refused
+        await self._calls.transport.reload_token(deadline)
+        return self._calls.credentials.token != refused

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 
 from .._errors import QuorateError, UnavailableError
@@ -174,8 +173,12 @@ class Router:
         old, deadline = self._route, self._runtime.now() + REFRESH_TIMEOUT_SECONDS
         try:
             self._refreshed = math.inf
-            with suppress(QuorateError):
+            try:
                 route = await self._confirm_leader(old, deadline) or await self._search_all(deadline)
+            except QuorateError:
+                # An idle client gets no other sign that its token was replaced.
+                await self._transport.reload_token(self._runtime.now() + CONFIRMATION_SECONDS)
+            else:
                 if self._route is old:  # otherwise, a call has learned something newer
                     self._adopt(route)
             if self._wants_follower:

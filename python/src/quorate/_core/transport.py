@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from .http import Request, Response
 from .pool import Pool
 from .ports import Connection, Credentials, NetworkError, Runtime
@@ -25,6 +27,11 @@ class Transport:
     def has_token(self) -> bool:
         """Whether requests have a token, now or once its file has one."""
         return bool(self._credentials.token) or self._credentials.has_token_file
+
+    async def reload_token(self, deadline: float) -> None:
+        if self._credentials.has_token_file:
+            with suppress(NetworkError):
+                await self._runtime.offload(self._credentials.reload_token, deadline)
 
     async def send(
         self, endpoint: Endpoint, request: Request, timeout: float, scope: Scope | None = None, anonymous: bool = False
