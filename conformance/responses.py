@@ -56,6 +56,7 @@ UNSUPPORTED = not_applied(_problem(501, "only chunked is supported", code="unsup
 QUEUE_FULL = not_applied(
     _problem(429, "the writes that wait for their condition take 9 places", ticket="1", code="too_many_waiting")
 )
+QUEUE_TIMEOUT = not_applied(_problem(503, "send the write again", code="queue_timeout"))
 KEYS_EXHAUSTED = not_applied(
     _problem(429, "100000 idempotency keys are kept", too_many_idempotency_keys=True, code="too_many_idempotency_keys")
 )

@@ -173,6 +173,12 @@ class Responses(unittest.TestCase):
             refusal = max(threads.map(self.limited.send, [waiter] * 3), key=lambda response: response.status)
         self.assert_alike(refusal, responses.QUEUE_FULL)
 
+    def test_queue_timeout(self) -> None:
+        self.leader.json(put("reserved"))
+        self.leader.send(put("reserved", {"if-none-match": "*"}, wait="1m", poll="2s"))
+        self.leader.json(Request("DELETE", "/v1/kv/reserved"))
+        self.assert_sent(self.leader, put("reserved", timeout="1ms"), responses.QUEUE_TIMEOUT)
+
     def test_keys_exhausted(self) -> None:
         self.limited.json(put(headers={"idempotency-key": "first"}))
         self.assert_sent(self.limited, put(headers={"idempotency-key": "second"}), responses.KEYS_EXHAUSTED)

@@ -1,4 +1,9 @@
-/** Runs a request through its attempts, until it has a result or its time is up. */
+/**
+ * Runs a request through its attempts, until it has a result or its time is up.
+ *
+ * Attempts are short, but each one joins the end of the leader's queue. So once a write has timed out there, its further
+ * attempts are long: they get all the remaining time, and a `RouteMonitor` ends them if the node fails.
+ */
 
 import { closedError, QuorateError, RejectedError, UnavailableError } from "../errors.js";
 import { MalformedError } from "../json.js";
@@ -18,6 +23,7 @@ import type { Write } from "./writes.js";
 
 const FIRST_ATTEMPT_MS = 2000; // short, to get away from a frozen node
 const MAX_ATTEMPT_MS = 60_000;
+const MAX_LONG_ATTEMPT_MS = 3_600_000; // the longest timeout that a node takes
 export const RESPONSE_GRACE_MS = 1000; // how long after a node's own timeout its response may arrive
 
 /** Converts a 200, and throws MalformedError unless a node has sent it. */
@@ -32,6 +38,7 @@ export class Call<T> {
   readonly #parse: Parser<T>;
   readonly #write: Write | undefined;
   #attemptLimit = FIRST_ATTEMPT_MS;
+  #timedOutInQueue = false;
   #needsForwarding: boolean;
   #failure: QuorateError | undefined;
 
@@ -58,7 +65,7 @@ export class Call<T> {
       let route: Route | undefined;
       try {
         route = router.current(started) ?? (await router.find(this.#timeout(deadline), this.scope.signal));
-        return await this.attempt(route, this.#timeout(deadline));
+        return await this.attempt(route, this.#timeout(deadline, this.#timedOutInQueue));
       } catch (error) {
         this.scope.signal?.throwIfAborted();
         if (error instanceof QuorateError && isInterruption(error.cause)) {
@@ -82,7 +89,8 @@ export class Call<T> {
   attempt(route: Route, timeout: number): Promise<T> {
     const isDirect = route.isDirect && route.leads && !this.#needsForwarding;
     const lane = isDirect ? laneOf(this.kind, this.request, this.#write?.items ?? [], this.scope) : undefined;
-    return this.#send(route, timeout, lane);
+    // Ahead on its connection, a long attempt would keep a short one from its response.
+    return this.#send(route, timeout, lane && this.#timedOutInQueue ? `long attempts of ${lane}` : lane);
   }
 
   /** The same for a read that the follower serves by itself. */
@@ -107,9 +115,11 @@ export class Call<T> {
     this.#checkOpen();
     const earlierAttempts = this.attempts;
     const request = this.#forAttempt(route, timeout, lane);
+    const send = (scope: Scope): Promise<Reply> =>
+      this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, scope);
     let reply: Reply;
     try {
-      reply = await this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, this.scope);
+      reply = await (this.#timedOutInQueue ? this.calls.monitor(route).guard(this.scope, send) : send(this.scope));
     } catch (error) {
       if (!(error instanceof NetworkError)) {
         this.calls.router.doubt(route);
@@ -149,8 +159,8 @@ export class Call<T> {
     }
   }
 
-  #timeout(deadline: number): number {
-    return Math.max(Math.min(deadline - now(), this.#attemptLimit), 1);
+  #timeout(deadline: number, isLong = false): number {
+    return Math.max(Math.min(deadline - now(), isLong ? MAX_LONG_ATTEMPT_MS : this.#attemptLimit), 1);
   }
 
   #mayRepeat(error: UnavailableError): boolean {
@@ -164,7 +174,9 @@ export class Call<T> {
   #onUnavailable(error: UnavailableError, route: Route | undefined, started: number, deadline: number): void {
     const status = statusOf(error);
     this.#needsForwarding ||= status === 307;
-    if (route && status !== 429) {
+    if (error.code === "queue_timeout") {
+      this.#timedOutInQueue = true;
+    } else if (route && status !== 429) {
       this.calls.router.abandon(route);
     }
     // The node or the link may only be slow.

@@ -11,6 +11,7 @@ import {
 import { Admission } from "./admission.js";
 import { Call, type Parser } from "./call.js";
 import type { Item } from "./item.js";
+import { RouteMonitor } from "./monitor.js";
 import type { Route } from "./probe.js";
 import { Reporter } from "./reporter.js";
 import type { Request } from "./requests.js";
@@ -31,6 +32,8 @@ export class Calls {
   readonly #freeSlots: Slot[] = [];
   readonly #reads: Admission;
   readonly #writes: Admission;
+  /** Of the latest route with a long attempt. */
+  #monitor: RouteMonitor | undefined;
 
   constructor(settings: Settings) {
     this.settings = settings;
@@ -71,6 +74,14 @@ export class Calls {
         write.end();
       }
     });
+  }
+
+  /** The monitor that the long attempts on this route share. */
+  monitor(route: Route): RouteMonitor {
+    if (this.#monitor?.route !== route) {
+      this.#monitor = new RouteMonitor(this.router, route);
+    }
+    return this.#monitor;
   }
 
   async close(): Promise<void> {

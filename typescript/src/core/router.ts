@@ -142,6 +142,13 @@ export class Router {
     return { others: [...byId.values()].sort(order), isComplete };
   }
 
+  /** Returns undefined unless the route's node responds. Never throws. */
+  async probeAgain(old: Route, timeout: number, signal: AbortSignal): Promise<Route | undefined> {
+    const expected = this.#given.has(old.url) ? undefined : { id: old.status.id, clusterId: old.status.cluster_id };
+    const node = await probe(this.#transport, [old.url, expected], timeout, signal);
+    return node instanceof Route ? node : undefined;
+  }
+
   /** A live copy is leaving this node, because it is too far behind the leader. */
   onLag(follower: Route): void {
     this.#laggedUntil.set(follower.url, now() + LAGGED_MS);
@@ -250,8 +257,7 @@ export class Router {
       return undefined;
     }
     const timeout = Math.min(CONFIRMATION_MS, (deadline - now()) / 2);
-    const expected = this.#given.has(old.url) ? undefined : { id: old.status.id, clusterId: old.status.cluster_id };
-    const node = await probe(this.#transport, [old.url, expected], timeout, signal);
-    return node instanceof Route && node.leads && node.status.cluster_id === old.status.cluster_id ? node : undefined;
+    const node = await this.probeAgain(old, timeout, signal);
+    return node?.leads && node.status.cluster_id === old.status.cluster_id ? node : undefined;
   }
 }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Sequence
+from functools import partial
 from typing import Callable, Generic, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError, RejectedError, UnavailableError, UnknownOutcomeError
@@ -13,6 +14,7 @@ from .._values import MALFORMED
 from .admission import Admission
 from .backoff import Backoff
 from .http import Request, Response
+from .monitor import RouteMonitor
 from .ports import Credentials, NetworkError, Runtime
 from .probe import Route
 from .refusals import is_queue_full, refusal
@@ -28,6 +30,7 @@ Parser = Callable[[Response], T]  # converts a 200, and raises one of MALFORMED 
 
 FIRST_ATTEMPT_SECONDS = 2.0  # short, to get away from a frozen node
 MAX_ATTEMPT_SECONDS = 60.0
+MAX_LONG_ATTEMPT_SECONDS = 3600.0  # the longest timeout that a node takes
 RESPONSE_GRACE_SECONDS = 1.0  # how long after a node's own timeout its response may arrive
 
 
@@ -51,6 +54,7 @@ class Calls:
         self.closing = False  # nothing new is opened, but tasks under a lock may still make calls
         self.closed = False  # Invariant: implies `closing`.
         self._free_slots: list[Slot] = []
+        self._monitor: RouteMonitor | None = None  # of the latest route with a long attempt
         self._reads = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
         self._writes = Admission(runtime, runtime.max_calls) if runtime.max_calls else None
 
@@ -87,6 +91,13 @@ class Calls:
     def observed(self, call: Call[T], result: Awaitable[T]) -> Awaitable[T]:
         return self._reporter.observe(call.kind(), lambda: call.attempts, result) if self._reporter else result
 
+    def monitor(self, route: Route) -> RouteMonitor:
+        """The monitor that the long attempts on this route share."""
+        monitor = self._monitor
+        if not monitor or monitor.route is not route:
+            monitor = self._monitor = RouteMonitor(self.runtime, self.router, route)
+        return monitor
+
     def _admit(self, admission: Admission | None, run: Callable[[float], Awaitable[T]]) -> Awaitable[T]:
         return self._run_in_turn(admission, run) if admission else run(self.runtime.now())
 
@@ -106,7 +117,11 @@ class Calls:
 
 
 class Call(Generic[T]):
-    """One request with its retries."""
+    """One request with its retries.
+
+    Attempts are short, but each one joins the end of the leader's queue. So once a write has timed out there, its
+    further attempts are long: they get all the remaining time, and a `RouteMonitor` ends them if the node fails.
+    """
 
     def __init__(
         self, calls: Calls, request: Request, parse: Parser[T], scope: Scope | None = None, write: Write | None = None
@@ -119,6 +134,7 @@ class Call(Generic[T]):
         self._scope = scope
         self._write = write
         self._attempt_limit = FIRST_ATTEMPT_SECONDS
+        self._timed_out_in_queue = False
         self._redirected = False
         self._failure: QuorateError | None = None
 
@@ -136,9 +152,9 @@ class Call(Generic[T]):
             try:
                 self.route = calls.router.current(started)
                 if self.route:
-                    return await self.attempt(self.route, self._timeout(deadline - started))
+                    return await self.attempt(self.route, self._attempt_timeout(deadline - started))
                 self.route = await calls.router.find(self._timeout(deadline - started))
-                return await self.attempt(self.route, self._timeout(deadline - runtime.now()))
+                return await self.attempt(self.route, self._attempt_timeout(deadline - runtime.now()))
             except UnavailableError as error:
                 self._failure = self._on_unavailable(error, started, deadline)
                 if not self._may_repeat(error):
@@ -159,9 +175,7 @@ class Call(Generic[T]):
         request = self._request.for_attempt(timeout, self._headers(route))
         self.attempts += 1
         try:
-            response = await self._calls.transport.send(
-                route.endpoint, request, timeout + RESPONSE_GRACE_SECONDS, self._scope
-            )
+            response = await self._send(route, request, timeout + RESPONSE_GRACE_SECONDS)
         except NetworkError as error:
             if self._write and not isinstance(error, NotSentError):
                 self._write.in_doubt = True
@@ -176,6 +190,10 @@ class Call(Generic[T]):
                 reraise_if_from_handler(error)
         raise refusal(route.endpoint, response, self._write)
 
+    def _send(self, route: Route, request: Request, timeout: float) -> Awaitable[Response]:
+        send = partial(self._calls.transport.send, route.endpoint, request, timeout, self._scope)
+        return self._calls.monitor(route).guard(send, self._scope) if self._timed_out_in_queue else send()
+
     def _may_repeat(self, error: UnavailableError) -> bool:
         if self._calls.runtime.is_inherited():
             return False
@@ -189,6 +207,9 @@ class Call(Generic[T]):
     def _timeout(self, left: float) -> float:
         return self._attempt_limit if left > self._attempt_limit else max(left, 0.001)
 
+    def _attempt_timeout(self, left: float) -> float:
+        return min(max(left, 0.001), MAX_LONG_ATTEMPT_SECONDS) if self._timed_out_in_queue else self._timeout(left)
+
     def _headers(self, route: Route) -> str:
         headers = self._write.header(route) if self._write else ""
         if self._redirected or not route.leads:
@@ -199,7 +220,9 @@ class Call(Generic[T]):
         """Prepares the next attempt. Returns the error to raise if there is no time for one."""
         now, status = self._calls.runtime.now(), error.problem.get("status")
         self._redirected |= status == 307
-        if self.route and status != 429 and not self._is_aborted():
+        was_queued = error.code == "queue_timeout"
+        self._timed_out_in_queue |= was_queued
+        if self.route and status != 429 and not was_queued and not self._is_aborted():
             self._calls.router.abandon(self.route, error)
         if now - started >= self._attempt_limit:  # the node or the link may only be slow
             self._attempt_limit = min(2 * self._attempt_limit, MAX_ATTEMPT_SECONDS)

@@ -36,6 +36,7 @@ class Route:
         self.leads = bool(status["role"] == "leader" and status.get("serving", True))
         self.sequenced = bool(status.get("sequenced_writes"))
         self.epoch: int = status.get("epoch", 0)
+        self.leader: str | None = status.get("leader")  # the ID of the leader that this node knows
 
     def identity(self) -> Identity:
         return Identity(str(self.status.get("id")), self.status.get("cluster_id"))

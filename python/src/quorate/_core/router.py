@@ -112,6 +112,12 @@ class Router:
         others = sorted(by_id.values(), key=lambda node: (self._lag_rank(node), node.status.get("watchers", 0)))
         return others, is_complete
 
+    async def probe_again(self, old: Route, timeout: float) -> Route | None:
+        """Returns None unless the route's node responds."""
+        expected = None if old.endpoint in self._given else old.identity()
+        new = await probe(self._transport, old.endpoint, expected, timeout)
+        return new if isinstance(new, Route) else None
+
     def on_lag(self, follower: Route) -> None:
         """A live copy is leaving this node, because it is too far behind the leader."""
         self._lagged_until[follower.endpoint] = self._runtime.now() + LAGGED_SECONDS
@@ -200,10 +206,8 @@ class Router:
         """Requests the status of the last leader alone, usually on an open connection."""
         if not old or not old.leads:
             return None
-        timeout = min(CONFIRMATION_SECONDS, (deadline - self._runtime.now()) / 2)
-        expected = None if old.endpoint in self._given else old.identity()
-        new = await probe(self._transport, old.endpoint, expected, timeout)
-        if isinstance(new, Route) and new.leads and new.status.get("cluster_id") == old.status.get("cluster_id"):
+        new = await self.probe_again(old, min(CONFIRMATION_SECONDS, (deadline - self._runtime.now()) / 2))
+        if new and new.leads and new.status.get("cluster_id") == old.status.get("cluster_id"):
             return new
         return None
 

@@ -2,6 +2,7 @@ package io.quorate.client.call;
 
 import io.quorate.client.RejectedException;
 import io.quorate.client.UnavailableException;
+import io.quorate.client.cluster.RouteMonitor;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
 import io.quorate.client.http.Diagnosis;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A redirect only starts a search for the leader. Its {@code Location} is never used, so no
  * proxy can divert credentials.
+ *
+ * <p>Attempts are short, to get away from a frozen node. But each one joins the end of the leader's
+ * queue. So once a write has timed out there, its further attempts are <em>long</em>: they get all
+ * the remaining time, and a {@link RouteMonitor} ends them if the node fails.
  */
 public final class Attempts {
   private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
@@ -31,6 +37,14 @@ public final class Attempts {
 
   /** Of the current attempt. */
   private @Nullable Route route;
+
+  /** When the current attempt began. */
+  private long begunNanos;
+
+  /** Null unless the current attempt is long. */
+  private @Nullable RouteMonitor monitor;
+
+  private boolean timedOutInQueue;
 
   /** Of the last failed attempt. */
   private @Nullable String problem;
@@ -87,6 +101,8 @@ public final class Attempts {
       throw unavailable();
     }
     route = target;
+    begunNanos = System.nanoTime();
+    monitor = timedOutInQueue ? router.monitor(target) : null;
     count++;
   }
 
@@ -95,10 +111,32 @@ public final class Attempts {
     return count;
   }
 
-  /** The time for a search or a node. A request that is not repeatable gets all that remains. */
-  Duration timeout(boolean repeatable) {
-    Duration timeout = repeatable ? retries.attemptTimeout() : retries.remaining();
+  /** The time for a search, or for a short attempt. */
+  Duration shortTimeout() {
+    Duration timeout = retries.attemptTimeout();
     return atFollower && timeout.compareTo(FOLLOWER_TIMEOUT) > 0 ? FOLLOWER_TIMEOUT : timeout;
+  }
+
+  /**
+   * The timing of one attempt.
+   *
+   * @param node the request's {@code timeout}
+   * @param response how long the client waits in any case
+   * @param keepWaiting extends that wait; null unless the attempt is long
+   */
+  record Timing(Duration node, Duration response, @Nullable BooleanSupplier keepWaiting) {}
+
+  /**
+   * Times the current attempt. A request that is not repeatable gets all that remains.
+   *
+   * @param maxWait how long the node may hold the request before its timeout begins
+   */
+  Timing timing(boolean repeatable, Duration maxWait) {
+    if (repeatable && monitor != null) {
+      return new Timing(retries.remaining(), retries.unmonitoredTimeout(), monitor::isUsable);
+    }
+    Duration timeout = repeatable ? shortTimeout() : retries.remaining();
+    return new Timing(timeout, retries.responseTimeout(timeout.plus(maxWait)), null);
   }
 
   /** Whether the node may have to forward the request to the leader. */
@@ -123,10 +161,13 @@ public final class Attempts {
       return true;
     }
     redirected |= status == 307;
-    if (status == 504) {
+    boolean queued = response.hasCode(ErrorCodes.QUEUE_TIMEOUT);
+    timedOutInQueue |= queued;
+    boolean usedItsTime = System.nanoTime() - begunNanos >= retries.attemptTimeout().toNanos();
+    if (status == 504 || (usedItsTime && !timedOutInQueue)) {
       retries.onTimeout();
     }
-    if (status != 429 || !response.fromNode()) {
+    if (!queued && (status != 429 || !response.fromNode())) {
       abandonNode();
     }
     problem = route().url() + ": " + response.describe();
@@ -166,7 +207,11 @@ public final class Attempts {
     if (failure instanceof SocketTimeoutException) {
       retries.onTimeout();
     }
-    record(Diagnosis.describe(route().url(), failure), Diagnosis.of(failure));
+    if (monitor != null && monitor.isReplaced()) {
+      record(route().url() + " has stopped responding, or another node leads", Diagnosis.TIMEOUT);
+    } else {
+      record(Diagnosis.describe(route().url(), failure), Diagnosis.of(failure));
+    }
   }
 
   /** Records a failed search, and throws if another one is pointless. */

@@ -109,7 +109,7 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
             });
     scheduler.routes.search(
         running.isAtFollower(),
-        running.timeout(true),
+        running.shortTimeout(),
         (found, failure) -> {
           deadline.cancel(false);
           step(waiting -> onSearched(waiting, found, failure));
@@ -131,16 +131,17 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   private void send(Attempts running, Route route) {
     running.begin(route);
     Request request = call.request(running);
-    Duration timeout = running.timeout(call.isRepeatable());
-    Retries retries = running.retries();
+    Attempts.Timing timing = running.timing(call.isRepeatable(), Duration.ZERO);
     exchange =
         new Exchange(
-            running.prepare(request, timeout),
-            retries.responseTimeout(timeout),
-            retries.cutoffNanos(),
+            running.prepare(request, timing.node()),
+            timing.response(),
+            running.retries().cutoffNanos(),
+            timing.keepWaiting(),
             this);
     boolean pipelined = lane.pipelined() && running.isDirect();
-    scheduler.pipelines.send(route.url(), lane.name(), pipelined, exchange);
+    Lane shared = timing.keepWaiting() == null ? lane : lane.forLongAttempts();
+    scheduler.pipelines.send(route.url(), shared.name(), pipelined, exchange);
   }
 
   @Override

@@ -200,12 +200,13 @@ public final class Caller {
 
   private Response exchange(
       Request request, boolean repeatable, Duration maxWait, Attempts attempts) throws IOException {
-    Duration timeout = attempts.timeout(repeatable);
+    Attempts.Timing timing = attempts.timing(repeatable, maxWait);
     return transport.send(
         attempts.route().url(),
-        attempts.prepare(request, timeout),
-        attempts.retries().responseTimeout(timeout.plus(maxWait)),
-        attempts.retries().cutoffNanos());
+        attempts.prepare(request, timing.node()),
+        timing.response(),
+        attempts.retries().cutoffNanos(),
+        timing.keepWaiting());
   }
 
   /** Makes attempts at the leader until one has a result. */
@@ -248,7 +249,7 @@ public final class Caller {
   private <T> @Nullable T attempt(Attempts attempts, Sender<T> sender) {
     checkOpen();
     try {
-      Duration timeout = attempts.timeout(true);
+      Duration timeout = attempts.shortTimeout();
       attempts.begin(attempts.isAtFollower() ? router.follower(timeout) : router.leader(timeout));
       return sender.send(new Attempt(attempts));
     } catch (Router.NoRouteException none) {

@@ -15,6 +15,7 @@ public final class ErrorCodes {
   public static final String NO_SUCH_LEASE = "no_such_lease";
   public static final String NO_SUCH_WRITE = "no_such_write";
   public static final String OVERFLOW = "overflow";
+  public static final String QUEUE_TIMEOUT = "queue_timeout";
   public static final String SEQUENCE_AHEAD = "sequence_ahead";
   public static final String SEQUENCE_EXPIRED = "sequence_expired";
   public static final String SEQUENCE_UNSUPPORTED = "sequence_unsupported";

@@ -36,6 +36,11 @@ public record Lane(String name, boolean pipelined) {
         : new Lane((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
   }
 
+  /** The same calls, on connections where they keep no short attempt from its response. */
+  Lane forLongAttempts() {
+    return new Lane("long attempts of " + name, pipelined);
+  }
+
   /** The same calls, on connections that only renewals use. */
   Lane forRenewals() {
     return new Lane("renewing " + name, pipelined);

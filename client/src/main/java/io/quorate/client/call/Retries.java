@@ -67,6 +67,11 @@ public final class Retries {
     return Duration.ofMillis(Math.min(attemptMillis, remaining().toMillis()));
   }
 
+  /** How long a long attempt has to connect, and waits before its node is first checked. */
+  Duration unmonitoredTimeout() {
+    return untilCutoff(Duration.ofMillis(attemptMillis / 2));
+  }
+
   /** Gives later attempts more time, in case the node or the link is only slow. */
   void onTimeout() {
     attemptMillis = Math.min(2 * attemptMillis, TimeUnit.MINUTES.toMillis(1));

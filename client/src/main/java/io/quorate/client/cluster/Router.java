@@ -50,8 +50,15 @@ public final class Router {
    *
    * @param leader whether the node led when it was found. Any other node has to forward
    * @param epoch of the cluster when the node was found
+   * @param leaderId the leader that the node has named; null for none
    */
-  public record Route(NodeUrl url, boolean leader, long epoch, long foundNanos) {}
+  public record Route(
+      NodeUrl url, boolean leader, long epoch, long foundNanos, @Nullable String leaderId) {
+    /** A route that names no leader. */
+    public Route(NodeUrl url, boolean leader, long epoch, long foundNanos) {
+      this(url, leader, epoch, foundNanos, null);
+    }
+  }
 
   /** No node of the cluster has responded. */
   public static final class NoRouteException extends IOException {
@@ -124,6 +131,9 @@ public final class Router {
 
   /** Written under this. */
   private volatile boolean acceptsLists;
+
+  /** That of the latest route with a long attempt. Guarded by this. */
+  private @Nullable RouteMonitor monitor;
 
   public Router(Transport transport, List<NodeUrl> nodes) {
     this(transport, nodes, new ClientThreads(), null);
@@ -248,7 +258,11 @@ public final class Router {
 
   static Route routeTo(NodeReport node) {
     return new Route(
-        node.url(), node.isServingLeader(), node.status().getLong("epoch", 0), System.nanoTime());
+        node.url(),
+        node.isServingLeader(),
+        node.status().getLong("epoch", 0),
+        System.nanoTime(),
+        node.status().getString("leader"));
   }
 
   private synchronized Route remember(NodeReport node) {
@@ -326,6 +340,19 @@ public final class Router {
   public void invalidate(Route failed) {
     toLeader.compareAndSet(failed, null);
     toFollower.compareAndSet(failed, null);
+  }
+
+  /** The monitor that the long attempts on this route share. */
+  public synchronized RouteMonitor monitor(Route route) {
+    if (monitor == null || !monitor.route().equals(route)) {
+      monitor = new RouteMonitor(route, this, transport, threads);
+    }
+    return monitor;
+  }
+
+  /** Null if the URL is no longer that of a known node. */
+  @Nullable Candidate candidateAt(NodeUrl url) {
+    return candidates().stream().filter(node -> node.url().equals(url)).findFirst().orElse(null);
   }
 
   /** Searches through all known nodes now. */

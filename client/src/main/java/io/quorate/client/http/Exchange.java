@@ -3,6 +3,8 @@ package io.quorate.client.http;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One request on {@link Pipelines}, which ends with exactly one call of its listener. Internal to
@@ -24,6 +26,7 @@ public final class Exchange {
   final Request request;
   final long timeoutNanos;
   final long deadlineNanos;
+  final @Nullable BooleanSupplier keepWaiting;
   private final Listener listener;
 
   /** Whether the node may have seen the request. */
@@ -39,6 +42,21 @@ public final class Exchange {
    * @param deadlineNanos when the exchange fails, whatever its place on the connection
    */
   public Exchange(Request request, Duration timeout, long deadlineNanos, Listener listener) {
+    this(request, timeout, deadlineNanos, null, listener);
+  }
+
+  /**
+   * Prepares an exchange that may outlast its timeout.
+   *
+   * @param keepWaiting polled once the timeout has passed. It must not block
+   */
+  public Exchange(
+      Request request,
+      Duration timeout,
+      long deadlineNanos,
+      @Nullable BooleanSupplier keepWaiting,
+      Listener listener) {
+    this.keepWaiting = keepWaiting;
     this.request = request;
     this.timeoutNanos = timeout.toNanos();
     this.deadlineNanos = deadlineNanos;

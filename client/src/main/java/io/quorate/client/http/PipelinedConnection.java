@@ -215,9 +215,7 @@ final class PipelinedConnection implements ResponseReader.Listener {
     }
     long now = System.nanoTime();
     if (now - waitingSinceNanos >= first.timeoutNanos && !extendWait(first, now)) {
-      onFailure(
-          new SocketTimeoutException(
-              "no response within " + TimeUnit.NANOSECONDS.toMillis(first.timeoutNanos) + " ms"));
+      onFailure(SlowResponses.timeout(first.timeoutNanos, first.keepWaiting));
       return;
     }
     wakeBy(waitingSinceNanos + first.timeoutNanos);
@@ -230,10 +228,11 @@ final class PipelinedConnection implements ResponseReader.Listener {
     }
   }
 
-  /** Returns whether the late response is still arriving, and so gets more time. */
+  /** Returns whether the late response gets more time. */
   private boolean extendWait(Exchange late, long now) {
     ResponseReader reader = channel == null ? null : channel.pipeline().get(ResponseReader.class);
-    long nanos = reader == null ? 0 : SlowResponses.extensionNanos(reader.takeProgress());
+    long nanos =
+        reader == null ? 0 : SlowResponses.extensionNanos(reader.takeProgress(), late.keepWaiting);
     if (nanos == 0 || now - late.deadlineNanos >= 0) {
       return false;
     }

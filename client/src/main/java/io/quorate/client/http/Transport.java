@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,17 +129,38 @@ public final class Transport implements AutoCloseable {
    */
   public Response send(NodeUrl node, Request request, Duration timeout, long cutoffNanos)
       throws IOException {
-    return send(node, request, credentials.token(), timeout, cutoffNanos);
+    return send(node, request, timeout, cutoffNanos, null);
+  }
+
+  /**
+   * As {@link #send(NodeUrl, Request, Duration, long)}, but also waits longer while a condition
+   * holds.
+   *
+   * @param keepWaiting polled on another thread once the timeout has passed. It must not block
+   */
+  public Response send(
+      NodeUrl node,
+      Request request,
+      Duration timeout,
+      long cutoffNanos,
+      @Nullable BooleanSupplier keepWaiting)
+      throws IOException {
+    return send(node, request, credentials.token(), timeout, cutoffNanos, keepWaiting);
   }
 
   /** As {@link #send(NodeUrl, Request, Duration)}, without the token. */
   public Response sendAnonymously(NodeUrl node, Request request, Duration timeout)
       throws IOException {
-    return send(node, request, "", timeout, System.nanoTime());
+    return send(node, request, "", timeout, System.nanoTime(), null);
   }
 
   private Response send(
-      NodeUrl node, Request request, String token, Duration timeout, long cutoffNanos)
+      NodeUrl node,
+      Request request,
+      String token,
+      Duration timeout,
+      long cutoffNanos,
+      @Nullable BooleanSupplier keepWaiting)
       throws IOException {
     Endpoint endpoint = endpoint(node);
     long deadlineNanos = System.nanoTime() + nanos(timeout);
@@ -150,6 +171,7 @@ public final class Transport implements AutoCloseable {
             connection,
             deadlineNanos,
             cutoffNanos,
+            keepWaiting,
             request,
             token,
             timeout,
@@ -184,6 +206,7 @@ public final class Transport implements AutoCloseable {
         connection,
         deadlineNanos,
         deadlineNanos,
+        /* keepWaiting= */ null,
         request,
         token,
         timeout,
@@ -220,6 +243,7 @@ public final class Transport implements AutoCloseable {
       Connection connection,
       long deadlineNanos,
       long cutoffNanos,
+      @Nullable BooleanSupplier keepWaiting,
       Request request,
       String token,
       Duration timeout,
@@ -228,7 +252,7 @@ public final class Transport implements AutoCloseable {
     Watchdog watchdog = connection.watchdog();
     boolean connected = false;
     try {
-      arm(watchdog, deadlineNanos, cutoffNanos);
+      arm(watchdog, deadlineNanos, cutoffNanos, keepWaiting);
       connection.handshake(credentials);
       connected = true;
       return receiver.receive(connection.exchange(request, token));
@@ -238,10 +262,7 @@ public final class Transport implements AutoCloseable {
         endpoint(connection.node()).onConnectionFailed(connection.address());
       }
       IOException cause =
-          watchdog.hasExpired()
-              ? new SocketTimeoutException(
-                  "no response within " + TimeUnit.NANOSECONDS.toMillis(nanos(timeout)) + " ms")
-              : failed;
+          watchdog.hasExpired() ? SlowResponses.timeout(nanos(timeout), keepWaiting) : failed;
       throw connected ? cause : new NotSentException(cause);
     } catch (RuntimeException | Error failed) {
       connection.close();
@@ -251,10 +272,14 @@ public final class Transport implements AutoCloseable {
     }
   }
 
-  private static void arm(Watchdog watchdog, long deadlineNanos, long cutoffNanos)
+  private static void arm(
+      Watchdog watchdog,
+      long deadlineNanos,
+      long cutoffNanos,
+      @Nullable BooleanSupplier keepWaiting)
       throws IOException {
     try {
-      watchdog.arm(deadlineNanos, cutoffNanos);
+      watchdog.arm(deadlineNanos, cutoffNanos, keepWaiting);
     } catch (OutOfMemoryError noThread) {
       throw new IOException("the client cannot start its timer", noThread);
     }

@@ -1,6 +1,7 @@
 package io.quorate.client.http;
 
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class Watchdog {
   private long checkNanos;
   private long deadlineNanos;
   private long cutoffNanos;
+  private @Nullable BooleanSupplier keepWaiting;
 
   /** The received bytes when the deadline was set. */
   private long creditedBytes;
@@ -40,8 +42,9 @@ final class Watchdog {
     this.onExpired = onExpired;
   }
 
-  /** A response that keeps arriving moves the deadline, but not beyond the cutoff. */
-  synchronized void arm(long nanos, long cutoff) {
+  /** A response that keeps arriving moves the deadline up to the cutoff, as does the condition. */
+  synchronized void arm(long nanos, long cutoff, @Nullable BooleanSupplier condition) {
+    keepWaiting = condition;
     cutoffNanos = cutoff;
     creditedBytes = receivedBytes.getAsLong();
     setDeadline(nanos);
@@ -94,10 +97,11 @@ final class Watchdog {
   }
 
   private void extendOrExpire() {
-    long earnedNanos = SlowResponses.extensionNanos(receivedBytes.getAsLong() - creditedBytes);
+    long earnedNanos =
+        SlowResponses.extensionNanos(receivedBytes.getAsLong() - creditedBytes, keepWaiting);
     long extensionNanos = Math.min(earnedNanos, cutoffNanos - deadlineNanos);
     if (extensionNanos > 0) {
-      arm(deadlineNanos + extensionNanos, cutoffNanos);
+      arm(deadlineNanos + extensionNanos, cutoffNanos, keepWaiting);
     } else {
       expired = true;
     }

@@ -19,7 +19,7 @@ final class WatchdogTest {
       new Watchdog(this::schedule, () -> receivedBytes, () -> expiries++);
 
   private void arm(long deadlineNanos) {
-    watchdog.arm(deadlineNanos, deadlineNanos);
+    watchdog.arm(deadlineNanos, deadlineNanos, null);
   }
 
   private Future<?> schedule(Runnable task, long dueNanos) {
@@ -77,7 +77,7 @@ final class WatchdogTest {
 
   @Test
   void responseThatKeepsArrivingGetsTimeUntilTheCutoff() {
-    watchdog.arm(SECOND, 3 * SECOND);
+    watchdog.arm(SECOND, 3 * SECOND, null);
     for (long due = SECOND; due <= 3 * SECOND; due += SECOND) {
       assertThat(expiries).isZero();
       receivedBytes += 1024;
@@ -89,7 +89,7 @@ final class WatchdogTest {
   @Test
   void trickleAndEarlierResponsesEarnNoTime() {
     receivedBytes = 1 << 20;
-    watchdog.arm(SECOND, 10 * SECOND);
+    watchdog.arm(SECOND, 10 * SECOND, null);
     receivedBytes += 1023;
     checkAt(SECOND).run();
     assertThat(expiries).isOne();
