@@ -8,12 +8,14 @@ from typing import Callable
 
 from .. import responses
 from ..calls import Call
-from ..checks import expect, expect_equal
+from ..checks import POLL_SECONDS, expect, expect_equal
 from ..handles import Client
 from ..messages import Request, Response
 from ..node import Node
 from ..rules import ALWAYS, DisconnectError, Exchange, before, is_status, is_write
 from ..stage import LONG_TIMEOUT_MS, Stage, scenario
+from .locks import TTL_MS
+from .recoveries import is_write_of
 
 QUEUE_SECONDS = 6  # beyond a second short attempt
 BURST = 40
@@ -135,3 +137,22 @@ def follower_freezes_during_a_long_attempt(s: Stage) -> None:
     s.c.start()
     s.b.freeze()
     call.succeeds()
+
+
+@scenario
+def fenced_write_waits_in_a_long_queue(s: Stage) -> None:
+    """Renewals overtake the write. The lock is kept, and the write succeeds."""
+    lock = s.client().lock("lock", TTL_MS).opened()
+
+    def wait_for_renewals(exchange: Exchange) -> Response:
+        earlier = len(s.a.requests(is_write_of("lock")))
+        deadline = time.monotonic() + timeout_seconds(exchange.request)
+        while len(s.a.requests(is_write_of("lock"))) < earlier + 2:  # the first of them is then applied
+            if time.monotonic() >= deadline:
+                return responses.QUEUE_TIMEOUT
+            time.sleep(POLL_SECONDS)
+        return exchange.apply()
+
+    s.a.on(lambda request: request.path == "/v1/batch", wait_for_renewals, ALWAYS)
+    lock.put("k", "v").succeeds()
+    expect(lock.is_held(), "the lock is held")

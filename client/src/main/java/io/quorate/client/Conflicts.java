@@ -80,7 +80,7 @@ final class Conflicts {
     Turns.Turn turn;
     synchronized (this) {
       turns = queueOf(key);
-      turn = turns.joinLast();
+      turn = turns.join();
     }
     try {
       await(turn, turns);
@@ -107,7 +107,7 @@ final class Conflicts {
     Turns.Turn turn;
     synchronized (this) {
       turns = queueOf(key);
-      turn = turns.joinLast();
+      turn = turns.join();
     }
     try {
       await(turn, turns);

@@ -1,12 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.client.call.Failures;
+import io.quorate.client.call.ErrorCodes;
+import io.quorate.client.call.Retries;
 import io.quorate.client.lock.Renewer;
-import io.quorate.client.lock.Turns;
 import io.quorate.client.lock.Validity;
 import io.quorate.client.thread.Warnings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,29 +35,28 @@ public final class FencedLock implements AutoCloseable {
   private final Releaser releaser;
   private final Warnings warnings;
 
-  /**
-   * Renewals go first: writes whose own conditions fail do not renew, and could outlast the lock.
-   */
-  private final Turns turns = new Turns();
+  /** Whether a late attempt to take the lock could create its key again after a loss. */
+  private final boolean acquiredInDoubt;
 
-  /** The latest known revision of the lock's key. Used only during a turn. */
-  private Revision revision;
+  /** A recent revision of the lock's key. A write that finds it outdated reads the key. */
+  private volatile Revision revision;
 
   /** Whether the release has found the key deleted or replaced. */
   private volatile boolean lostBeforeRelease;
 
-  FencedLock(LockCalls calls, Revision acquired, Validity validity) {
+  FencedLock(LockCalls calls, Revision acquired, Validity validity, boolean acquiredInDoubt) {
+    this.acquiredInDoubt = acquiredInDoubt;
     this.calls = calls;
     this.claim = calls.claim();
     this.token = acquired.version();
     this.revision = acquired;
     this.validity = validity;
     this.warnings = new Warnings(calls.caller().threads().callbacks(), "the lock " + claim.name());
-    this.releaser = new Releaser(validity, claim.quorum(), warnings, this::deleteInTurn);
+    this.releaser = new Releaser(validity, claim.quorum(), warnings, this::delete);
   }
 
   FencedLock start() {
-    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), warnings, this::renewInTurn);
+    Renewer.start(calls.dispatcher().threads(), validity, claim.ttl(), warnings, this::renew);
     return this;
   }
 
@@ -91,29 +89,63 @@ public final class FencedLock implements AutoCloseable {
   }
 
   /**
-   * Applies the operations atomically, and only if the cluster still has this lock. Also renews it.
+   * Applies the operations atomically, and only if the cluster still has this lock. Writes of
+   * different threads run concurrently, and delay no renewal.
    *
    * @throws LockLostException if the lock is no longer held
    */
   public WriteResult write(List<Operation> operations) {
-    if (isHeld()) {
-      long joinedNanos = System.nanoTime();
-      Turns.Turn turn = turns.joinLast();
+    boolean byValue = operations.stream().anyMatch(operation -> operation.item.isWrite());
+    Retries retries = new Retries(calls.timeout());
+    while (isHeld()) {
       try {
-        turn.begun.join();
-        if (isHeld() && turns.stalledNanos(joinedNanos) > calls.timeout().toNanos()) {
-          throw Failures.waitedTooLong();
+        return byValue
+            ? calls.batchFencedByValue(operations, acquiredInDoubt)
+            : writeAndRenew(operations);
+      } catch (RejectedException rejected) {
+        if (!byValue || !rulesOutFenceByValue(rejected)) {
+          throw rejected;
         }
-        WriteResult result = writeFenced(operations);
-        if (result != null) {
-          return result;
+        byValue = false;
+      } catch (ConditionFailedException failed) {
+        if (failed.index() > 0) {
+          throw new ConditionFailedException(
+              String.valueOf(failed.getMessage()), failed.index() - 1, failed.code().orElse(null));
         }
-      } finally {
-        turns.leave(turn);
+        Revision own = calls.ownRevision();
+        if (own == null) {
+          break;
+        }
+        revision = own;
+        if (!retries.pause()) {
+          throw new UnavailableException(
+              "other writes of the lock "
+                  + claim.name()
+                  + " have overtaken this one until its timeout");
+        }
       }
     }
     validity.end();
     throw lost();
+  }
+
+  private static boolean rulesOutFenceByValue(RejectedException rejected) {
+    String code = rejected.code().orElse("");
+    return code.equals(ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS)
+        || code.equals(ErrorCodes.FEATURE_UNAVAILABLE);
+  }
+
+  /**
+   * Fences by a renewal, which lets only one copy of the batch apply even without an idempotency
+   * key. Any other renewal that overtakes the batch makes it fail, so this is the exception.
+   */
+  private WriteResult writeAndRenew(List<Operation> operations) {
+    long sentNanos = System.nanoTime();
+    WriteResult result = calls.batchFencedByRenewal(operations, revision);
+    long laterWrites = operations.stream().filter(operation -> operation.item.isWrite()).count();
+    revision = new Revision(result.revision().epoch(), result.revision().version() - laterWrites);
+    validity.extend(sentNanos);
+    return result;
   }
 
   /** Throws if the lock has ended without a release, or its release has found that out. */
@@ -125,46 +157,6 @@ public final class FencedLock implements AutoCloseable {
 
   private LockLostException lost() {
     return new LockLostException("the lock " + claim.name() + " is no longer held");
-  }
-
-  /** Null if the lock is lost. */
-  private @Nullable WriteResult writeFenced(List<Operation> operations) {
-    while (isHeld()) {
-      long sentNanos = System.nanoTime();
-      List<Operation> batch = new ArrayList<>(List.of(claim.put().ifMatch(revision)));
-      batch.addAll(operations);
-      try {
-        WriteResult result = calls.batch(batch);
-        turns.onServed();
-        revision =
-            new Revision(
-                result.revision().epoch(),
-                result.revision().version()
-                    - operations.stream().filter(operation -> operation.item.isWrite()).count());
-        validity.extend(sentNanos);
-        return result;
-      } catch (ConditionFailedException failed) {
-        turns.onServed();
-        if (failed.index() > 0) {
-          throw new ConditionFailedException(
-              String.valueOf(failed.getMessage()), failed.index() - 1, failed.code().orElse(null));
-        }
-        // A renewal of unknown outcome may have changed the revision.
-        Revision own = calls.ownRevision();
-        if (own == null) {
-          return null;
-        }
-        revision = own;
-      }
-    }
-    return null;
-  }
-
-  private CompletionStage<?> renewInTurn() {
-    Turns.Turn turn = turns.joinFirst();
-    return turn.begun
-        .thenCompose(begun -> renew())
-        .whenComplete((result, failure) -> turns.leave(turn));
   }
 
   private CompletionStage<Void> renew() {
@@ -207,16 +199,10 @@ public final class FencedLock implements AutoCloseable {
     releaser.release();
   }
 
-  private void deleteInTurn() {
-    Turns.Turn turn = turns.joinFirst();
-    try {
-      turn.begun.join();
-      if (!calls.release(revision)) {
-        lostBeforeRelease = true;
-        warnings.add("is lost: its key was deleted or replaced before the release");
-      }
-    } finally {
-      turns.leave(turn);
+  private void delete() {
+    if (!calls.release(revision)) {
+      lostBeforeRelease = true;
+      warnings.add("is lost: its key was deleted or replaced before the release");
     }
   }
 }

@@ -4,15 +4,18 @@ import io.quorate.client.call.Call;
 import io.quorate.client.call.Caller;
 import io.quorate.client.call.Calls;
 import io.quorate.client.call.Dispatcher;
+import io.quorate.client.call.WriteCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one claim to a lock. No call of the application can delay them: a blocking one
- * has a connection to itself, and the others share those of renewals.
+ * The requests of one claim to a lock. Fenced batches run like the application's other calls. No
+ * such call can delay the rest: a blocking request has a connection to itself, and the others share
+ * those of renewals.
  */
 record LockCalls(
     LockClaim claim, Calls calls, Caller caller, Dispatcher dispatcher, Duration timeout) {
@@ -57,9 +60,23 @@ record LockCalls(
     return calls.write(operation, claim.quorum()).guardedByLock();
   }
 
-  /** One of the operations must have a condition on the revision of the lock's key. */
-  WriteResult batch(List<Operation> operations) {
-    return caller.run(calls.batch(operations, claim.quorum()).guardedByLock(), timeout);
+  /**
+   * Applies a batch whose first item checks the value of the lock's key.
+   *
+   * @param mayReturn whether the key could get that value again after the lock is lost
+   */
+  WriteResult batchFencedByValue(List<Operation> operations, boolean mayReturn) {
+    return dispatcher.run(batch(claim.check(), operations).fencedByValue(mayReturn));
+  }
+
+  /** Applies a batch whose first item renews the lock's key, if that has this revision. */
+  WriteResult batchFencedByRenewal(List<Operation> operations, Revision revision) {
+    return dispatcher.run(batch(claim.put().ifMatch(revision), operations).guardedByLock());
+  }
+
+  private WriteCall<WriteResult> batch(Operation fence, List<Operation> operations) {
+    return calls.batch(
+        Stream.concat(Stream.of(fence), operations.stream()).toList(), claim.quorum());
   }
 
   /**

@@ -41,6 +41,10 @@ record LockClaim(String name, String content, Duration ttl, Quorum quorum) {
     return Operation.put(name, content).ttl(ttl);
   }
 
+  Operation check() {
+    return Operation.check(name).ifValue(content);
+  }
+
   boolean owns(KeyValue entry) {
     return Arrays.equals(entry.value(), content.getBytes(StandardCharsets.UTF_8));
   }

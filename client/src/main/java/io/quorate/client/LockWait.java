@@ -157,7 +157,7 @@ final class LockWait {
       return null;
     }
     inDoubt = wasInDoubt;
-    return new FencedLock(calls, written.revision(), validity).start();
+    return new FencedLock(calls, written.revision(), validity, inDoubt).start();
   }
 
   private void cleanUp(@Nullable FencedLock lock) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +159,36 @@ final class WriteOutcomeTest extends AgainstFakeNode {
         .isInstanceOf(UnknownOutcomeException.class)
         .hasMessageContaining("a retry was refused");
     assertThat(lock.isHeld()).isTrue();
+  }
+
+  @Test
+  void fencedWriteInDoubtIsNotAppliedIfItsRetryFindsTheLockLost() throws InterruptedException {
+    node.then(200, FakeNode.WRITTEN);
+    FencedLock lock = client.lock("name", Duration.ofHours(1));
+    loseResponseAndLock();
+    assertThatThrownBy(() -> lock.write(Operation.delete("k")))
+        .isInstanceOf(LockLostException.class);
+  }
+
+  @Test
+  void fencedWriteStaysInDoubtIfALateAcquisitionCouldRestoreTheLock() throws InterruptedException {
+    node.then(FakeNode.HANG_UP, "")
+        .then(404, "{'detail':'absent','code':'no_such_key'}")
+        .then(200, FakeNode.WRITTEN);
+    FencedLock lock = client.lock("name", Duration.ofHours(1));
+    loseResponseAndLock();
+    assertThatThrownBy(() -> lock.write(Operation.delete("k")))
+        .isInstanceOf(UnknownOutcomeException.class);
+  }
+
+  private void loseResponseAndLock() {
+    AtomicBoolean first = new AtomicBoolean(true);
+    node.when(request -> true, 404, "{'detail':'absent','code':'no_such_key'}");
+    node.when(
+        request -> request.target().startsWith("/v1/batch"),
+        412,
+        "{'detail':'taken','outcome':'not_applied','item':1}");
+    node.when(request -> first.getAndSet(false), FakeNode.HANG_UP, "");
   }
 
   @Test

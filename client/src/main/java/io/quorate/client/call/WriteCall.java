@@ -46,6 +46,13 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   /** Whether the write's own condition makes it safe to repeat without an idempotency key. */
   private boolean guarded;
 
+  private boolean needsKey;
+
+  /**
+   * Whether the first operation checks a value that its key never gets again once it has changed.
+   */
+  private boolean fenceFailsForGood;
+
   private boolean needsTransactions;
 
   /** Whether an earlier attempt has been applied, or may still be. */
@@ -133,6 +140,20 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     kind = KeyKind.SEQUENCED;
     guarded = true;
     item = null;
+    return this;
+  }
+
+  /**
+   * Marks a batch that begins with a check of a lock's value. It has to outlast a failover too, but
+   * a second copy would pass that check. So the batch is rejected if no idempotency key is
+   * available.
+   *
+   * @param mayReturn whether the lock's key could get that value again after the lock is lost
+   */
+  public WriteCall<T> fencedByValue(boolean mayReturn) {
+    kind = KeyKind.SEQUENCED;
+    needsKey = true;
+    fenceFailsForGood = !mayReturn;
     return this;
   }
 
@@ -244,6 +265,12 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
       idempotencyKey = keys.nextRandom();
       kind = idempotencyKey == null ? KeyKind.NONE : kind;
     }
+    if (idempotencyKey == null && needsKey) {
+      throw new RejectedException(
+          429,
+          "the cluster takes no further idempotency keys",
+          ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS);
+    }
     return idempotencyKey == null ? plain : plain.withHeader("Idempotency-Key", idempotencyKey);
   }
 
@@ -331,6 +358,9 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   }
 
   private boolean failsForGood(int index) {
+    if (index == 0 && fenceFailsForGood) {
+      return true;
+    }
     return index >= 0 && index < operations.size() && operations.get(index).failsForGood();
   }
 

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the writers of one key take turns, because each needs the revision of the one before. A turn
- * has a future, so that a renewal can wait without a thread. Thread-safe.
+ * Lets the writers of one key take turns, because each needs the revision of the one before.
+ * Thread-safe.
  */
 public final class Turns {
   /** The place of one writer. */
@@ -29,19 +29,10 @@ public final class Turns {
   private long servedNanos = System.nanoTime();
 
   /** The caller must pass the turn to {@link #leave}. */
-  public synchronized Turn joinLast() {
+  public synchronized Turn join() {
     Turn turn = new Turn();
     if (!beginIfIdle(turn)) {
       waiting.addLast(turn);
-    }
-    return turn;
-  }
-
-  /** As {@link #joinLast}, but ahead of all that wait. */
-  public synchronized Turn joinFirst() {
-    Turn turn = new Turn();
-    if (!beginIfIdle(turn)) {
-      waiting.addFirst(turn);
     }
     return turn;
   }
