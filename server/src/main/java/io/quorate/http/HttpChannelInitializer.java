@@ -12,6 +12,7 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.request.BodyAggregationHandler;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.CurrentRoutes;
@@ -22,7 +23,6 @@ import io.quorate.http.request.RequestDecoder;
 import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.http.wire.DispatchHandler;
 import io.quorate.http.wire.ExcessConnectionHandler;
-import io.quorate.http.wire.HandshakeQueue;
 import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.IdleCloseHandler;
 import io.quorate.http.wire.LingeringCloseHandler;
@@ -53,7 +53,8 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final AccessControl guard;
   private final AccessCheckHandler accessCheck;
   private final ConnectionLimit connectionLimit;
-  private final Map<EventLoop, HandshakeQueue> handshakes = new ConcurrentHashMap<>();
+  private final Map<EventLoop, TurnQueue> handshakes = new ConcurrentHashMap<>();
+  private final Map<EventLoop, TurnQueue> listings = new ConcurrentHashMap<>();
   private final HeadValidationHandler headValidation = new HeadValidationHandler();
   private final RoutingHandler routing;
   private final NodeLoad load;
@@ -119,14 +120,21 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     RequestDecoder decoder = new RequestDecoder(currentRoutes, options, caller);
     ConnectionActivity traffic = new ConnectionActivity();
     HttpPipeliningHandler pipelining =
-        new HttpPipeliningHandler(decoder, traffic, caller, guard, load, framing, options, counts);
+        new HttpPipeliningHandler(
+            decoder,
+            traffic,
+            caller,
+            guard,
+            load,
+            queueOf(channel, listings, TurnQueue.LISTING_BUDGET_NANOS),
+            framing,
+            options,
+            counts);
     SocketBuffers.limitUnsent(channel);
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
     if (isTlsEnabled()) {
-      HandshakeQueue queue =
-          handshakes.computeIfAbsent(
-              channel.eventLoop(), loop -> new HandshakeQueue(loop, System::nanoTime));
+      TurnQueue queue = queueOf(channel, handshakes, TurnQueue.HANDSHAKE_BUDGET_NANOS);
       pipeline.addLast(
           new TlsDetectionHandler(
               credentials, caller, options.timeouts().headNanos(), counts, queue));
@@ -160,6 +168,12 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     if (stopping.getAsBoolean()) {
       stop(channel);
     }
+  }
+
+  private static TurnQueue queueOf(
+      Channel channel, Map<EventLoop, TurnQueue> queues, long budgetNanos) {
+    return queues.computeIfAbsent(
+        channel.eventLoop(), loop -> new TurnQueue(loop, budgetNanos, System::nanoTime));
   }
 
   private static void logConnection(Channel channel) {

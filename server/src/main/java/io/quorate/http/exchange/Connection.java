@@ -28,4 +28,7 @@ public interface Connection {
 
   /** The budget that all connections of the node share. */
   WaitBudget waits();
+
+  /** The queue that all listings and counts of the connection's event loop share. */
+  TurnQueue listings();
 }

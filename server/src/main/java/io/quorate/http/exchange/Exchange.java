@@ -451,6 +451,11 @@ public sealed class Exchange permits SampledExchange {
     return connection.waits();
   }
 
+  /** Returns the queue that all listings and counts of the connection's event loop share. */
+  public TurnQueue listings() {
+    return connection.listings();
+  }
+
   /** Marks this administrative request for the audit log. */
   public void audit() {
     audited = true;

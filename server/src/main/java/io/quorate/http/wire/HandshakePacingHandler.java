@@ -5,17 +5,18 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.quorate.http.exchange.TurnQueue;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes each read of a TLS handshake on when the {@link HandshakeQueue} has time for it. Any read
- * may be the one that needs a signature, because the server may request another hello. Removes
- * itself when the handshake has ended.
+ * Passes each read of a TLS handshake on when the {@link TurnQueue} has time for it. Any read may
+ * be the one that needs a signature, because the server may request another hello. Removes itself
+ * when the handshake has ended.
  */
 final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
-  private final HandshakeQueue queue;
+  private final TurnQueue queue;
   private final Future<?> handshake;
 
   /** Invariant: not empty exactly while this connection is in the queue. */
@@ -27,9 +28,9 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
   private int steps;
 
   /** This connection's place in the queue; null unless it is paused. */
-  private HandshakeQueue.@Nullable Step waiting;
+  private TurnQueue.@Nullable Step waiting;
 
-  HandshakePacingHandler(HandshakeQueue queue, Future<?> handshake) {
+  HandshakePacingHandler(TurnQueue queue, Future<?> handshake) {
     this.queue = queue;
     this.handshake = handshake;
   }
@@ -40,7 +41,7 @@ final class HandshakePacingHandler extends ChannelInboundHandlerAdapter {
     if (isPaused()) {
       return;
     }
-    HandshakeQueue.Step step = queue.submit(steps++, () -> passOn(ctx));
+    TurnQueue.Step step = queue.submit(steps++, () -> passOn(ctx));
     if (!reads.isEmpty()) {
       waiting = step;
       ctx.channel().config().setAutoRead(false);

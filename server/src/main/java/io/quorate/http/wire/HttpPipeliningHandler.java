@@ -20,6 +20,7 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.SampledExchange;
+import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,6 +44,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final Caller caller;
   private final AccessControl guard;
   private final NodeLoad nodeLoad;
+  private final TurnQueue listings;
   private final ConnectionLoad load;
   private final PendingRequests pending;
   private final HttpCounts counts;
@@ -76,6 +78,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       Caller caller,
       AccessControl guard,
       NodeLoad nodeLoad,
+      TurnQueue listings,
       ResponseHeadEncoder framing,
       HttpOptions options,
       HttpCounts counts) {
@@ -84,6 +87,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.caller = caller;
     this.guard = guard;
     this.nodeLoad = nodeLoad;
+    this.listings = listings;
     this.load = new ConnectionLoad(nodeLoad, traffic, options.timeouts().responseNanos());
     this.pending = new PendingRequests(options.load().maxPipelinedRequests());
     this.counts = counts;
@@ -284,6 +288,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   @Override
   public WaitBudget waits() {
     return nodeLoad.waits();
+  }
+
+  @Override
+  public TurnQueue listings() {
+    return listings;
   }
 
   /** Discards all further input, because the request boundaries are lost. */

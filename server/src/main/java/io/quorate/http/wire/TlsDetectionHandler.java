@@ -11,6 +11,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.TurnQueue;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -35,14 +36,14 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
   private final Caller caller;
   private final long handshakeNanos;
   private final HttpCounts counts;
-  private final HandshakeQueue handshakes;
+  private final TurnQueue handshakes;
 
   public TlsDetectionHandler(
       Credentials credentials,
       Caller caller,
       long handshakeNanos,
       HttpCounts counts,
-      HandshakeQueue handshakes) {
+      TurnQueue handshakes) {
     this.credentials = credentials;
     this.caller = caller;
     this.handshakeNanos = handshakeNanos;

@@ -14,6 +14,7 @@ import io.quorate.access.Credentials.Tls;
 import io.quorate.access.TestAuthority;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.TurnQueue;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,14 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 final class HandshakePacingHandlerTest {
   private final EmbeddedChannel loop = new EmbeddedChannel();
   private long nowNanos;
-  private final HandshakeQueue queue = new HandshakeQueue(loop.eventLoop(), () -> nowNanos);
+  private final TurnQueue queue =
+      new TurnQueue(loop.eventLoop(), TurnQueue.HANDSHAKE_BUDGET_NANOS, () -> nowNanos);
   private final Promise<Boolean> handshake = loop.eventLoop().newPromise();
   private final List<Object> passed = new ArrayList<>();
   private final EmbeddedChannel connection =
       new EmbeddedChannel(new HandshakePacingHandler(queue, handshake), new Recorder());
 
   private void useUpBudget() {
-    queue.submit(0, () -> nowNanos += HandshakeQueue.BUDGET_NANOS);
+    queue.submit(0, () -> nowNanos += TurnQueue.HANDSHAKE_BUDGET_NANOS);
   }
 
   @Test

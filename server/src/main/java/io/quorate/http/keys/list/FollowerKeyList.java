@@ -34,7 +34,9 @@ public final class FollowerKeyList implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      KeyListResponse.Pages pages = (request, use) -> read(exchange, request, use);
+      KeyListResponse.Pages pages =
+          (request, use) ->
+              ListingTurns.read(exchange, request, () -> read(exchange, request, use));
       minVersion.whenReached(
           exchange,
           follower,

@@ -36,7 +36,7 @@ final class KeyListResponse {
     } else if (request.count()) {
       new KeyCount(exchange, pages).add(request);
     } else {
-      pages.read(request, page -> exchange.respond(of(page, request, store)));
+      pages.read(request, page -> exchange.respond(of(exchange, page, request, store)));
     }
   }
 
@@ -66,9 +66,9 @@ final class KeyListResponse {
     }
   }
 
-  private static Response of(KeyPage page, KeyListRequest request, Store store) {
+  private static Response of(Exchange exchange, KeyPage page, KeyListRequest request, Store store) {
     if (request.values()) {
-      return ValuePageEncoder.response(page, store);
+      return ValuePageEncoder.response(page, store, exchange.listings());
     }
     return Response.json(
         JsonText.object(

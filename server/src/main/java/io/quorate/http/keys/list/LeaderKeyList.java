@@ -12,6 +12,7 @@ import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +37,22 @@ public final class LeaderKeyList implements Action {
       exchange.refuse(errors);
       return;
     }
-    Runnable respond =
-        () -> KeyListResponse.respond(exchange, read, new Pages(exchange, leader), leader.store());
+    Pages pages =
+        new Pages(exchange, leader, reading -> ListingTurns.read(exchange, read, reading));
+    Runnable respond = () -> KeyListResponse.respond(exchange, read, pages, leader.store());
     whenServing(
         exchange,
         leader,
         () -> minVersion.whenReached(exchange, leader, read.range().heapBytes(), respond));
   }
 
-  /** Passes the page to {@code use}, unless this node cannot serve it and refuses the request. */
+  /**
+   * Passes the page to {@code use}, unless this node cannot serve it and refuses the request. This
+   * is for a write, which takes no turns: later writes of its connection would overtake it.
+   */
   public static void read(
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
-    whenServing(exchange, leader, () -> new Pages(exchange, leader).read(read, use));
+    whenServing(exchange, leader, () -> new Pages(exchange, leader, Runnable::run).read(read, use));
   }
 
   private static void whenServing(Exchange exchange, LeaderReplica leader, Runnable listing) {
@@ -63,10 +68,14 @@ public final class LeaderKeyList implements Action {
     private final Exchange exchange;
     private final LeaderReplica leader;
 
+    /** Runs each attempt, also a repeated one: many requests can wait for the same read lease. */
+    private final Executor turns;
+
     /** The request does not wait for values that expire after this cluster time. */
     private long cutoffMillis = LeaderRead.NO_CUTOFF;
 
-    Pages(Exchange exchange, LeaderReplica leader) {
+    Pages(Exchange exchange, LeaderReplica leader, Executor turns) {
+      this.turns = turns;
       this.exchange = exchange;
       this.leader = leader;
     }
@@ -94,6 +103,10 @@ public final class LeaderKeyList implements Action {
 
       @Override
       public void run() {
+        turns.execute(this::attempt);
+      }
+
+      private void attempt() {
         if (LeaderRead.requireServing(exchange, leader)) {
           KeyListResponse.read(exchange, leader, read, this::check);
         }

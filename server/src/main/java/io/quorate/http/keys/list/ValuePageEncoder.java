@@ -3,7 +3,7 @@ package io.quorate.http.keys.list;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.keys.read.IteratorBody;
+import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.keys.read.KeyResponses;
 import io.quorate.http.text.JsonText;
 import java.io.ByteArrayOutputStream;
@@ -40,7 +40,7 @@ final class ValuePageEncoder implements Iterator<byte[]> {
     this.store = store;
   }
 
-  static Response response(KeyPage page, Store store) {
+  static Response response(KeyPage page, Store store, TurnQueue queue) {
     KeyPage limited =
         page.limitedTo(
             MAX_VALUE_BYTES,
@@ -51,7 +51,8 @@ final class ValuePageEncoder implements Iterator<byte[]> {
             .mapToLong(item -> ITEM_OVERHEAD_BYTES + item.key().bytes().length + value(item).length)
             .sum();
     return Response.ofParts(
-        Response.JSON, new IteratorBody(new ValuePageEncoder(limited, store), retainedBytes));
+        Response.JSON,
+        new ListingTurns.Body(queue, new ValuePageEncoder(limited, store), retainedBytes));
   }
 
   private static byte[] value(KeyPage.Item item) {

@@ -1,4 +1,4 @@
-package io.quorate.http.wire;
+package io.quorate.http.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class HandshakeQueueTest {
+final class TurnQueueTest {
   private final EmbeddedChannel loop = new EmbeddedChannel();
   private final List<Integer> started = new ArrayList<>();
   private long nowNanos;
-  private final HandshakeQueue queue = new HandshakeQueue(loop.eventLoop(), () -> nowNanos);
+  private final TurnQueue queue =
+      new TurnQueue(loop.eventLoop(), TurnQueue.HANDSHAKE_BUDGET_NANOS, () -> nowNanos);
 
   private void submit(int number, long costNanos) {
     queue.submit(
@@ -30,7 +31,7 @@ final class HandshakeQueueTest {
   @Test
   void burstIsSpreadOverIterationsInItsOrder() {
     for (int number = 1; number <= 5; number++) {
-      submit(number, HandshakeQueue.BUDGET_NANOS / 2);
+      submit(number, TurnQueue.HANDSHAKE_BUDGET_NANOS / 2);
     }
     assertThat(started).containsExactly(1, 2);
 
@@ -43,8 +44,8 @@ final class HandshakeQueueTest {
   }
 
   @Test
-  void handshakeThatIsFurtherAlongGoesFirst() {
-    submit(1, HandshakeQueue.BUDGET_NANOS);
+  void workThatIsFurtherAlongGoesFirst() {
+    submit(1, TurnQueue.HANDSHAKE_BUDGET_NANOS);
     submit(2, 0);
     queue.submit(1, () -> started.add(3));
 
@@ -54,8 +55,25 @@ final class HandshakeQueueTest {
   }
 
   @Test
+  void stepThatAnotherSubmitsWaitsIfThatHasSpentTheBudget() {
+    queue.submit(
+        0,
+        () -> {
+          nowNanos += TurnQueue.HANDSHAKE_BUDGET_NANOS;
+          submit(1, 0);
+        });
+    assertThat(started).isEmpty();
+    assertThat(queue.isFree()).isFalse();
+
+    iterate();
+
+    assertThat(started).containsExactly(1);
+    assertThat(queue.isFree()).isTrue();
+  }
+
+  @Test
   void cancelledStepDoesNotRun() {
-    submit(1, HandshakeQueue.BUDGET_NANOS);
+    submit(1, TurnQueue.HANDSHAKE_BUDGET_NANOS);
     queue.submit(0, () -> started.add(2)).cancel();
     submit(3, 0);
 
@@ -65,8 +83,8 @@ final class HandshakeQueueTest {
   }
 
   @Test
-  void handshakeOfALaterIterationDoesNotWait() {
-    submit(1, 10 * HandshakeQueue.BUDGET_NANOS);
+  void stepOfALaterIterationDoesNotWait() {
+    submit(1, 10 * TurnQueue.HANDSHAKE_BUDGET_NANOS);
     iterate();
 
     submit(2, 1);

@@ -1,0 +1,105 @@
+package io.quorate.http.exchange;
+
+import io.netty.util.concurrent.EventExecutor;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Spreads one kind of costly work, such as TLS handshakes or listings, over the iterations of an
+ * event loop. Thousands of connections can be ready at once, and their work would hold up the
+ * heartbeats until the followers elect another leader. Confined to that event loop.
+ */
+public final class TurnQueue {
+  /** How long the handshakes of one iteration may take: a tenth of the read lease on fast links. */
+  public static final long HANDSHAKE_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** Shorter, because listings can go on all day, and a write waits for several iterations. */
+  public static final long LISTING_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** A piece of work that is not interrupted. */
+  public static final class Step {
+    private final int earlierSteps;
+    private final long arrival;
+    private Runnable work;
+
+    private Step(int earlierSteps, long arrival, Runnable work) {
+      this.earlierSteps = earlierSteps;
+      this.arrival = arrival;
+      this.work = work;
+    }
+
+    /** Drops the work at once, so that the queue does not retain a closed connection. */
+    public void cancel() {
+      work = () -> {};
+    }
+  }
+
+  /** Work that is further along goes first, or a long burst would let all of it time out. */
+  private static final Comparator<Step> ORDER =
+      Comparator.comparingInt((Step step) -> step.earlierSteps)
+          .reversed()
+          .thenComparingLong(step -> step.arrival);
+
+  private final EventExecutor loop;
+  private final long budgetNanos;
+  private final LongSupplier clock;
+  private final Queue<Step> waiting = new PriorityQueue<>(ORDER);
+
+  private long arrivals;
+  private long spentNanos;
+  private boolean renewalScheduled;
+  private boolean running;
+
+  public TurnQueue(EventExecutor loop, long budgetNanos, LongSupplier clock) {
+    this.loop = loop;
+    this.budgetNanos = budgetNanos;
+    this.clock = clock;
+  }
+
+  /** Whether {@link #submit} would run a step before it returns. */
+  public boolean isFree() {
+    return !running && spentNanos < budgetNanos && waiting.isEmpty();
+  }
+
+  /** Runs a step now if the budget allows it, and otherwise in its turn. */
+  public Step submit(int earlierSteps, Runnable work) {
+    Step step = new Step(earlierSteps, arrivals++, work);
+    waiting.add(step);
+    // A step that submits another has not been charged yet.
+    if (!running) {
+      runWithinBudget();
+    }
+    return step;
+  }
+
+  private void runWithinBudget() {
+    running = true;
+    try {
+      while (spentNanos < budgetNanos && !waiting.isEmpty()) {
+        scheduleRenewal();
+        long startNanos = clock.getAsLong();
+        waiting.remove().work.run();
+        spentNanos += clock.getAsLong() - startNanos;
+      }
+    } finally {
+      running = false;
+    }
+  }
+
+  private void scheduleRenewal() {
+    if (!renewalScheduled) {
+      renewalScheduled = true;
+      // With execute, the loop would run one renewal after the other, and read no socket.
+      var unused = loop.schedule(this::renewBudget, 0, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void renewBudget() {
+    renewalScheduled = false;
+    spentNanos = 0;
+    runWithinBudget();
+  }
+}
