@@ -325,6 +325,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     postponeHeldBack();
     Predicate<ForwardedRequest> overdue = each -> each.remainingNanos() + each.graceNanos() < 0;
     giveUp(returned, overdue, retryReason);
+    if (state == State.CONNECTING && connections.isExhausted(loop, leaderUrl, lane)) {
+      take(unsent, ForwardedRequest::isUnappliedAndLate).forEach(ForwardedRequest::timeOutInQueue);
+    }
     giveUp(unsent, overdue, "did not respond in time");
     unsent.forEach(ForwardedRequest::markWaited);
     LeaderConnectionHandler open = connection;

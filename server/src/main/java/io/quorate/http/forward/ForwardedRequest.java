@@ -356,6 +356,24 @@ final class ForwardedRequest {
     }
   }
 
+  /** Whether this is a write of keys that no leader has applied, and whose timeout has passed. */
+  boolean isUnappliedAndLate() {
+    return exchange.isWrite()
+        && exchange.isKeyValueRequest()
+        && !mayBeApplied
+        && !isLocal()
+        && remainingNanos() <= 0;
+  }
+
+  /** Refuses the write with the code that makes clients give their next attempt more time. */
+  void timeOutInQueue() {
+    release();
+    exchange.refuse(
+        Problem.of(
+            ErrorCode.QUEUE_TIMEOUT,
+            "all connections to the leader were in use until the timeout; send the write again"));
+  }
+
   void giveUp(String leaderUrl, String reason) {
     release();
     String leader = leaderUrl.isEmpty() ? "the leader" : "the leader at " + leaderUrl;

@@ -148,6 +148,16 @@ final class ForwardIsolationTest {
     assertThat(responses.get(1).status()).isEqualTo(200);
   }
 
+  @Test
+  void writeThatGetsNoConnectionTimesOutAsInTheLeadersQueue() throws IOException {
+    serve(HttpOptions.DEFAULT, 1);
+    block(blockedPut("w=all", "v"));
+    Socket client = send(Wire.request("PUT", "/v1/kv/k?w=all&timeout=1ms", "v", CLOSE));
+    ReceivedResponse refusal = Loopback.untilClosed(client).get(0);
+    refusal.assertNotApplied(503);
+    assertThat(refusal.text()).contains("\"queue_timeout\"");
+  }
+
   static Stream<Arguments> limitsForEightWrites() {
     return Stream.of(
         Arguments.of(TestOptions.withMaxConnections(8), 1),
