@@ -84,9 +84,9 @@ public final class Wire {
 
   /** Runs the tasks that are due, and those that they start at once. */
   public void runTasks() {
-    channel.runPendingTasks();
     long dueNanos = 0;
     for (int turn = 0; turn < MAX_TURNS && dueNanos >= 0 && dueNanos <= IMMEDIATE_NANOS; turn++) {
+      channel.runPendingTasks();
       dueNanos = channel.runScheduledPendingTasks();
     }
   }
