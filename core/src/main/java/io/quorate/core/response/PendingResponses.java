@@ -99,7 +99,10 @@ public final class PendingResponses {
    * @return whether there is capacity
    */
   public boolean evictStuckFor(Account account) {
-    if (budget.excessBytes(account) >= stuckBytes) {
+    // Under overload, a few writes are stuck for a moment. They are not what fills the queue, and
+    // must not fail so that it can take one more write.
+    long keptBytes = account == Account.HELD ? Math.min(stuckBytes, budget.reserveBytes()) : 0;
+    if (budget.excessBytes(account) >= stuckBytes - keptBytes) {
       return false;
     }
     while (isFull(account)) {
