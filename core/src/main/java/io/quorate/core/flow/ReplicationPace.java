@@ -77,8 +77,10 @@ final class ReplicationPace {
 
     long waitingSinceNanos;
 
-    /** The longer of that wait and the one before it. */
+    /** The longest wait that is in progress, or has ended within the last period. */
     long gapNanos;
+
+    long gapEndNanos;
 
     final BandwidthEstimate bandwidth = new BandwidthEstimate();
     final PaceShare smallerQuorums;
@@ -169,7 +171,11 @@ final class ReplicationPace {
     long waitedNanos = nowNanos - link.waitingSinceNanos;
     if (base != link.base) {
       link.base = base;
-      link.gapNanos = waitedNanos;
+      // A short wait must not hide the long one for a batch that is still in the window.
+      if (waitedNanos >= link.gapNanos || nowNanos - link.gapEndNanos > link.full.periodNanos) {
+        link.gapNanos = waitedNanos;
+        link.gapEndNanos = nowNanos;
+      }
       link.waitingSinceNanos = nowNanos;
     } else if (base >= backlog.last()) {
       link.waitingSinceNanos = nowNanos;

@@ -47,7 +47,7 @@ final class SimulationTest {
 
   /** Overloaded seeds with a rare plan, such as very slow disks or an ill-timed restart. */
   private static final List<Long> HARD_OVERLOAD_SEEDS =
-      List.of(164L, 193L, 200L, 388L, 609L, 640L, 955L, 1668L, 2102L, 3636L);
+      List.of(164L, 193L, 200L, 388L, 609L, 640L, 955L, 1668L, 2102L, 3287L, 3636L, 4565L);
 
   /** How many seeds to search for an event whose pin is missing or stale. */
   private static final long MAX_SEARCHED_SEEDS = 5_000;
