@@ -151,7 +151,7 @@ final class OverviewChart {
         WIDTH, BASELINE_Y, BASELINE_Y);
     lines();
     for (int at = 0; at < columns.size(); at++) {
-      column(columns.get(at), x(at), rises(at));
+      column(columns.get(at), x(at));
     }
     return svg.toString();
   }
@@ -174,13 +174,12 @@ final class OverviewChart {
     return String.format(Locale.ROOT, "%.1f,%.1f", x, y(value));
   }
 
-  /** Whether the measured curve rises from the column before this one to the column after it. */
-  private boolean rises(int at) {
-    return columns.get(Math.max(0, at - 1)).measured()
-        <= columns.get(Math.min(columns.size() - 1, at + 1)).measured();
+  /** Judged by the ends of the curve, so that neighbouring labels take the same side. */
+  private boolean rises() {
+    return columns.get(0).measured() <= columns.get(columns.size() - 1).measured();
   }
 
-  private void column(Column column, double x, boolean rises) {
+  private void column(Column column, double x) {
     for (double sample : column.samples()) {
       add("<circle class=\"sample\" cx=\"%.1f\" cy=\"%.1f\" r=\"2\"/>", x - GAP, y(sample));
     }
@@ -209,7 +208,7 @@ final class OverviewChart {
         x, measuredY, formatter.apply(column.measured()) + " measured");
     // The label takes a corner of its mark that the curve and the prediction leave free.
     boolean over = above || measuredY + 13 > BASELINE_Y;
-    boolean left = over == rises;
+    boolean left = over == rises();
     add(
         "<text class=\"measured %s\" x=\"%.1f\" y=\"%.1f\">%s</text>",
         left ? "left" : "right",
