@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ public final class Accounts {
       "; takes a name, the hash of a token, a role and an optional key prefix, as ./quorate"
           + " token prints them";
 
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+  private static final Pattern NAME = Pattern.compile("[!-~&&[^:#]][!-~&&[^:]]{0,63}");
+
   private final Map<Hash, Login> logins = new HashMap<>();
 
   /** Parses the content of AUTH_FILE. */
@@ -36,7 +40,7 @@ public final class Accounts {
       number++;
       String stripped = line.strip();
       if (!stripped.isEmpty() && !stripped.startsWith("#")) {
-        String error = accounts.add(stripped.split("\\s+"));
+        String error = accounts.add(SPACES.split(stripped));
         if (error != null) {
           throw new UnusableFileException(
               "AUTH_FILE: line " + number + ": " + error + EXPECTED_FORMAT);
@@ -46,9 +50,17 @@ public final class Accounts {
     return accounts;
   }
 
+  /** Throws if a node would reject a file with this content. */
+  public static void checkFile(String text) throws UnusableFileException {
+    read(text);
+  }
+
   /** Throws if a node would reject this line. */
   public static void check(String line) throws UnusableFileException {
-    String error = new Accounts().add(line.split("\\s+"));
+    String error =
+        line.lines().count() > 1
+            ? "the name, the role or the key prefix has a line break; remove it"
+            : new Accounts().add(SPACES.split(line));
     if (error != null) {
       throw new UnusableFileException(error);
     }
@@ -65,7 +77,7 @@ public final class Accounts {
     String name = fields[0];
     Optional<Hash> hash = Secrets.parse(fields[1]);
     Optional<Role> role = Role.parse(fields[2]);
-    if (!name.matches("[!-~&&[^:#]][!-~&&[^:]]{0,63}")) {
+    if (!NAME.matcher(name).matches()) {
       return "the name must be 1 to 64 visible ASCII characters, without a colon or a leading #";
     }
     if (hash.isEmpty()) {
@@ -102,6 +114,6 @@ public final class Accounts {
   }
 
   boolean has(Login login) {
-    return logins.containsValue(login);
+    return Secrets.parse(login.hash()).map(logins::get).filter(login::equals).isPresent();
   }
 }

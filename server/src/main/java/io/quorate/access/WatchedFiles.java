@@ -84,6 +84,8 @@ final class WatchedFiles<T> {
         current = parser.parse(lastPolled);
         texts = lastPolled;
         LOG.info("{}: reloaded; the new content is in effect", names());
+      } else {
+        lastPolled = texts; // one copy of a large file is enough
       }
       problem = null;
       problemLogged = false;

@@ -14,6 +14,7 @@ import io.quorate.command.credentials.FileText;
 import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.log.storage.FileFailure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -75,6 +76,7 @@ final class TokenCommand implements Subcommand {
     try {
       Accounts.check(account);
       if (file != null) {
+        requireValid(file);
         FileText.appendLine(file, account);
         SavedFile.fsync(file);
       }
@@ -95,6 +97,13 @@ final class TokenCommand implements Subcommand {
           out.writeStringField("line", account);
         });
     return ExitStatus.OK;
+  }
+
+  /** Nodes would keep the previous content, so neither this token nor a revocation would work. */
+  private static void requireValid(Path file) throws UnusableFileException {
+    if (Files.isRegularFile(file)) {
+      Accounts.checkFile(FileText.read("--file", file));
+    }
   }
 
   private static String roles() {

@@ -378,6 +378,27 @@ final class CommandsTest {
   }
 
   @Test
+  void tokenIsNotAppendedToAFileThatNodesWouldRefuse() throws IOException {
+    Path file = directory.resolve("clients");
+    String almostFull = "#".repeat((8 << 20) - 200);
+    Files.writeString(file, almostFull);
+    assertThat(run("token", "alice", "admin", "--file", "" + file)).isZero();
+    assertThat(run("token", "bob", "admin", "--file", "" + file)).isZero();
+    long bytes = Files.size(file);
+    out.reset();
+
+    assertThat(run("token", "carol", "admin", "--file", "" + file)).isEqualTo(1);
+    assertThat(file).hasSize(bytes);
+    Files.writeString(file, "# clients\nalice admin\n");
+    assertThat(run("token", "carol", "admin", "--file", "" + file)).isEqualTo(2);
+    assertThat(file).hasContent("# clients\nalice admin\n");
+    assertThat(run("token", "carol\n", "admin")).isEqualTo(2);
+
+    assertThat(err.toString(UTF_8)).contains("more than 8 MiB", "line 2", "line break");
+    assertThat(out.toString(UTF_8)).isEmpty();
+  }
+
+  @Test
   void snapshotIsRestoredAndVerified() throws IOException {
     Path file = Files.write(directory.resolve("snapshot"), snapshot());
     Path restored = directory.resolve("data");

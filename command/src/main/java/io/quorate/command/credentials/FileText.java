@@ -11,7 +11,13 @@ import java.nio.file.StandardOpenOption;
 /** Reads small text files in the encodings in which editors save them. */
 public final class FileText {
 
-  private static final int MAX_BYTES = 1 << 20;
+  /** Enough for an AUTH_FILE with 70,000 tokens. A node keeps the text, and rereads it often. */
+  private static final int MAX_MIB = 8;
+
+  private static final int MAX_BYTES = MAX_MIB << 20;
+
+  private static final String TOO_LARGE =
+      "more than " + MAX_MIB + " MiB, which is the limit; remove the entries that are not needed";
 
   private FileText() {}
 
@@ -23,8 +29,7 @@ public final class FileText {
   public static String read(String variable, Path file) throws UnusableFileException {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        throw new UnusableFileException(
-            variable + ": " + file + " has more than " + MAX_BYTES + " bytes, which is the limit");
+        throw new UnusableFileException(variable + ": " + file + " has " + TOO_LARGE);
       }
       return TextInput.of(Files.readAllBytes(file)).text();
     } catch (TextInput.NotTextException binary) {
@@ -42,17 +47,18 @@ public final class FileText {
   /**
    * Appends a line in the file's encoding, also if the file lacks a final line break or does not
    * exist. A pipe or a terminal is not read first, because that would block.
+   *
+   * @throws IOException also if {@link #read} would then refuse the file, which stays unchanged
    */
   public static void appendLine(Path file, String line) throws IOException {
-    TextInput input =
-        TextInput.of(Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
+    byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+    TextInput input = TextInput.of(bytes);
     String before = input.text();
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
-    Files.writeString(
-        file,
-        separator + line + "\n",
-        input.charset(),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
+    byte[] added = (separator + line + "\n").getBytes(input.charset());
+    if (bytes.length + added.length > MAX_BYTES) {
+      throw new IOException("with another line, " + file + " would have " + TOO_LARGE);
+    }
+    Files.write(file, added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 }
