@@ -1,18 +1,19 @@
 package io.quorate.cli.importer;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.command.CommandException;
-import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The formats that can be imported. */
@@ -26,10 +27,12 @@ public enum DumpFormat {
   /** {@code {KEY:VALUE}}. */
   OBJECT;
 
-  private static final int LOOKAHEAD_BYTES = 256 << 10;
   private static final Set<String> ETCD_PATHS =
       Set.of("/header/cluster_id", "/header/revision", "/kvs/0/key");
-  private static final Set<String> OWN_FIELDS =
+  private static final int ETCD_PATH_DEPTH = 3;
+
+  /** The fields that only an entry of {@link #QUORATE} has. */
+  static final Set<String> OWN_FIELDS =
       Set.of("value_base64", "expires_at_ms", "lease", "revision");
 
   /** An object with one of these fields is an error response, unless most are unusual there. */
@@ -68,18 +71,37 @@ public enum DumpFormat {
           Set.of("apiversion", "kind"),
           Set.of("request_id", "data"));
 
+  /** A plain object may have millions of fields. Only so many of their names are kept. */
+  private static final int MAX_OTHER_FIELDS = 100;
+
+  /** The names that have a say in the format. */
+  private static final Set<String> SIGNIFICANT_FIELDS =
+      Stream.concat(
+              Stream.of(
+                  Set.of(
+                      "key", "value", "flags", "action", "node", "incomplete", DumpMarkers.FIELD),
+                  OWN_FIELDS,
+                  ERROR_FIELDS,
+                  STATUS_FIELDS),
+              ENVELOPES.stream())
+          .flatMap(Set::stream)
+          .collect(Collectors.toUnmodifiableSet());
+
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Recognizes the format by the fields of the first object, and consumes no input. */
-  static DumpFormat detect(BufferedInputStream input) throws IOException, CommandException {
+  /**
+   * Recognizes the format by all fields of the first object, however long it is. The parser of each
+   * format refuses a later object of another.
+   */
+  static DumpFormat detect(InputStream input) throws IOException, CommandException {
     Set<String> fields = new HashSet<>();
     boolean array = false;
     boolean complete = false;
     boolean wrapsEntries = false;
-    try (JsonParser json = new JsonFactory().createParser(peek(input))) {
+    try (JsonParser json = JsonInput.JSON.createParser(input)) {
       array = json.nextToken() == JsonToken.START_ARRAY;
       int depth = array ? 2 : 1;
       while (!complete && json.nextToken() != null) {
@@ -87,8 +109,12 @@ public enum DumpFormat {
         complete = context.getNestingDepth() < depth;
         if (json.hasToken(JsonToken.FIELD_NAME)) {
           if (context.getNestingDepth() == depth) {
-            fields.add(json.currentName().toLowerCase(Locale.ROOT));
-          } else if (ETCD_PATHS.contains(context.pathAsPointer().toString())) {
+            String name = json.currentName().toLowerCase(Locale.ROOT);
+            if (fields.size() < MAX_OTHER_FIELDS || SIGNIFICANT_FIELDS.contains(name)) {
+              fields.add(name);
+            }
+          } else if (context.getNestingDepth() <= ETCD_PATH_DEPTH
+              && ETCD_PATHS.contains(context.pathAsPointer().toString())) {
             return ETCD;
           } else if (json.currentName().equalsIgnoreCase("key")) {
             wrapsEntries |= isWithinArray(context);
@@ -103,9 +129,7 @@ public enum DumpFormat {
     if (fields.contains("flags") && !own && (array || (fields.contains("key") && hasValue))) {
       return CONSUL;
     }
-    // A long value can hide a key that follows it.
-    boolean entry =
-        fields.contains("key") ? hasValue || own : hasValue && !complete && fields.size() == 1;
+    boolean entry = fields.contains("key") && (hasValue || own);
     boolean marker = fields.contains(DumpMarkers.FIELD) || fields.equals(Set.of("incomplete"));
     if (array || entry || marker) {
       return QUORATE;
@@ -140,12 +164,5 @@ public enum DumpFormat {
       throw CommandException.badUsage(
           "this looks like a server's response, whose fields are not keys; extract the keys and values as in docs/operate/import-export.md");
     }
-  }
-
-  private static byte[] peek(BufferedInputStream input) throws IOException {
-    input.mark(LOOKAHEAD_BYTES);
-    byte[] start = input.readNBytes(LOOKAHEAD_BYTES);
-    input.reset();
-    return start;
   }
 }

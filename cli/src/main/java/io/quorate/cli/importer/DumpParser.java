@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
 import io.quorate.command.TextInput;
-import java.io.BufferedInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -63,6 +63,10 @@ public final class DumpParser {
 
   private final JsonInput in;
   private final Settings settings;
+
+  /** If so, an entry of another format is an error: its text could pass for Base64. */
+  private final boolean guessedConsul;
+
   private final Spool spool;
   private final Tally tally;
   private final DumpMarkers markers = new DumpMarkers();
@@ -70,9 +74,10 @@ public final class DumpParser {
   private long entries;
   private boolean hasValues;
 
-  private DumpParser(JsonInput in, Settings settings, Spool spool, Tally tally) {
+  private DumpParser(JsonInput in, DumpFormat format, Settings settings, Spool spool, Tally tally) {
     this.in = in;
     this.settings = settings;
+    this.guessedConsul = format == DumpFormat.CONSUL && settings.format() == null;
     this.spool = spool;
     this.tally = tally;
   }
@@ -80,20 +85,20 @@ public final class DumpParser {
   /** Reads the input to its end, or to its first error. */
   public static void parse(InputStream input, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
-    try {
-      // Jackson would take a mark for text if nothing follows it, as in an empty file.
-      parseJson(new BufferedInputStream(TextInput.skipMark(input)), settings, spool, tally);
+    // Jackson would take a mark for text if nothing follows it, as in an empty file.
+    try (var bytes = new RewindableInput(TextInput.skipMark(input), spool.directory())) {
+      parseJson(bytes, settings, spool, tally);
     } catch (CharConversionException binary) {
       throw CommandException.badUsage(JsonInput.NOT_UNICODE);
     }
   }
 
-  private static void parseJson(
-      BufferedInputStream bytes, Settings settings, Spool spool, Tally tally)
+  private static void parseJson(RewindableInput bytes, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
-    DumpFormat format = settings.format() == null ? DumpFormat.detect(bytes) : settings.format();
-    JsonInput in = new JsonInput(bytes);
-    DumpParser parser = new DumpParser(in, settings, spool, tally);
+    DumpFormat format =
+        settings.format() == null ? DumpFormat.detect(bytes.preview()) : settings.format();
+    JsonInput in = new JsonInput(bytes.rewind());
+    DumpParser parser = new DumpParser(in, format, settings, spool, tally);
     try {
       switch (format) {
         case QUORATE -> parser.readEntries(parser::readOwnField, null);
@@ -129,6 +134,12 @@ public final class DumpParser {
           onlyNulls = false;
           fields.read(name, entry);
         }
+      }
+      if (guessedConsul
+          && (!seen.contains("flags") || !Collections.disjoint(seen, DumpFormat.OWN_FIELDS))) {
+        throw JsonInput.error(
+            entry.start,
+            "the first entry is of Consul, but this one is not; import each format by itself");
       }
       if (onlyNulls && seen.contains("key")) {
         entry.isMarker = markers.acceptNulls(isFirstObject);

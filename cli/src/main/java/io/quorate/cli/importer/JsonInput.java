@@ -27,7 +27,7 @@ final class JsonInput {
   private static final String TOO_LARGE = "the value has more than 16 MiB; split it";
   static final String NOT_UNICODE = "the text is not valid Unicode; save the file as UTF-8";
 
-  private static final JsonFactory JSON =
+  static final JsonFactory JSON =
       new JsonFactoryBuilder()
           // The names of a plain object are keys, so there may be millions. The bounded table of
           // names must stay on: without it, Jackson replaces invalid UTF-8 instead of refusing it.

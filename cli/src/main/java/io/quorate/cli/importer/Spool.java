@@ -61,6 +61,20 @@ public final class Spool implements AutoCloseable {
     this.directory = directory;
   }
 
+  /** Where temporary files go. */
+  Path directory() {
+    return directory;
+  }
+
+  /** On Unix this unlinks the file at once, so not even a killed process leaves data behind. */
+  static FileChannel createFile(Path directory) throws IOException {
+    return FileChannel.open(
+        Files.createTempFile(directory, "quorate-import", null),
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
+  }
+
   public void add(DumpEntry entry) {
     if (bufferedBytes >= RUN_BYTES) {
       spill();
@@ -82,13 +96,7 @@ public final class Spool implements AutoCloseable {
   private void spill() {
     try {
       if (file == null) {
-        // On Unix this unlinks the file at once, so not even a killed process leaves data behind.
-        file =
-            FileChannel.open(
-                Files.createTempFile(directory, "quorate-import", null),
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+        file = createFile(directory);
       }
       runs.add(new Run(file.position(), buffered.size()));
       var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));

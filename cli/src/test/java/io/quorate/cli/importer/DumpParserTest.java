@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,8 @@ final class DumpParserTest {
           {'incomplete':true}~{'incomplete':true} | line 1, | export failed
           [{'key':'a','flags':0,'value_base64':'MQ=='}] | line 1, | unknown field
           [{'key':'YQ==','mod_revision':2,'value':'MQ=='}] | line 1, | unknown field
+          [{'key':'a','flags':0,'value':''}]~{'key':'b','value':'true'} | line 2, | first entry is of Consul
+          [{'key':'a','flags':0},~{'key':'b','flags':0,'value_base64':'MQ=='}] | line 2, | first entry is of Consul
           {'action':'get','node':{'key':'/a','value':'1'}} | this is | v2 API
           {'errorCode':100,'message':'Key not found','index':7} | this looks | error response
           {'message':'Forbidden'} | this looks | error response
@@ -195,6 +198,36 @@ final class DumpParserTest {
     String start = "{'value_base64':'" + "A".repeat((16 << 20) / 3 * 4);
     assertThat(parse(start + "AA==','key':'k'}").get(0).value().length).isEqualTo(16 << 20);
     assertThatThrownBy(() -> parse(start + "AAAAAAAA','key':'k'}")).hasMessageContaining("16 MiB");
+  }
+
+  /** Each # is a text that is longer than what the detection keeps in memory. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'expires_at_ms':5,'value':'#','key':'k'} | k
+          {'flags':0,'value':'#','key':'k'} | k
+          [{'key':'k','value':'#','flags':0}] | k
+          {'kvs':[{'value':'#','key':'aw=='}]} | k
+          {'value':'#','z':'#'} | value z
+          """)
+  void longValueHidesNoFieldFromTheDetection(String text, String keys) throws Exception {
+    assertThat(parse(text.replace("#", "A".repeat(3 << 20))))
+        .extracting(DumpEntry::keyText)
+        .containsExactly(keys.split(" ", -1));
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void responseIsRecognizedByItsLastFields() {
+    String fields =
+        IntStream.range(0, 30_000)
+            .mapToObj(i -> "'field" + i + "':'1',")
+            .collect(Collectors.joining());
+    assertThatThrownBy(() -> parse("{" + fields + "'apiVersion':'v1','kind':'ConfigMap'}"))
+        .hasMessageContaining("extract the keys");
   }
 
   @Test
