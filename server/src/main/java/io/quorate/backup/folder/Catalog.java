@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param runs oldest first. A missing or damaged file divides a run in two
  * @param problems one line for each such file that has not expired
  * @param replacedBases one line for each missing or damaged base whose place other bases have taken
+ * @param hasUnreadable whether a file could not be read, so that the folder may have more moments
  * @param lastNumber of the newest file of writes, intact or not; 0 if there is none
  * @param lastDamage why the last run cannot be continued; null if it can
  */
@@ -24,6 +25,7 @@ public record Catalog(
     List<RecordedRun> runs,
     List<String> problems,
     List<String> replacedBases,
+    boolean hasUnreadable,
     long lastNumber,
     @Nullable String lastDamage) {
 
@@ -88,6 +90,8 @@ public record Catalog(
     /** Of the last file of writes that was seen. */
     private long number;
 
+    private boolean hasUnreadable;
+
     Builder(Path folder, List<Path> listed) {
       this.folder = folder;
       this.listed = listed;
@@ -102,11 +106,15 @@ public record Catalog(
       if (!files.isEmpty()) {
         endRun(/* newest= */ true);
       }
-      long keptFrom = new Catalog(folder, runs, List.of(), List.of(), number, gap).keptFrom();
+      long keptFrom =
+          new Catalog(folder, runs, List.of(), List.of(), hasUnreadable, number, gap).keptFrom();
       List<String> lines = new ArrayList<>();
       long oldest =
           listed.stream().filter(FileNames::hasWrites).mapToLong(FileNames::number).min().orElse(0);
-      if (keptFrom < oldest) {
+      // Only the newest header tells what has expired. Without it, no absent file is known as lost.
+      boolean knowsExpiry =
+          !runs.isEmpty() && runs.get(runs.size() - 1).lastFile().header().number() == number;
+      if (knowsExpiry && keptFrom < oldest) {
         lines.add(missing(keptFrom, oldest - 1));
       }
       problems.stream()
@@ -116,7 +124,9 @@ public record Catalog(
       List<String> replaced = new ArrayList<>();
       // An operator may have removed a damaged base, so a missing one counts as damaged.
       List<Problem> unusableBases = new ArrayList<>(damagedBases);
-      missingBases.stream().filter(base -> base.number() >= keptFrom).forEach(unusableBases::add);
+      missingBases.stream()
+          .filter(base -> knowsExpiry && base.number() >= keptFrom)
+          .forEach(unusableBases::add);
       for (Problem base : unusableBases) {
         if (base.number() < keptFrom || isBetweenUsableBases(base.number())) {
           replaced.add(base.line());
@@ -125,7 +135,13 @@ public record Catalog(
         }
       }
       return new Catalog(
-          folder, List.copyOf(runs), List.copyOf(lines), List.copyOf(replaced), number, gap);
+          folder,
+          List.copyOf(runs),
+          List.copyOf(lines),
+          List.copyOf(replaced),
+          hasUnreadable,
+          number,
+          gap);
     }
 
     /** If so, the earlier base serves all moments of the base with this number. */
@@ -149,6 +165,7 @@ public record Catalog(
       try {
         file = WritesFile.open(path);
       } catch (DamagedFileException damaged) {
+        hasUnreadable |= damaged.isUnreadable();
         interrupt(number, damaged.line());
         return;
       }
@@ -244,6 +261,7 @@ public record Catalog(
         if (unusable.isMissing()) {
           missingBases.add(problem);
         } else if (unusable.isUnreadable()) {
+          hasUnreadable = true;
           problems.add(problem);
         } else {
           damagedBases.add(problem);

@@ -3,6 +3,7 @@ package io.quorate.backup.folder;
 import io.quorate.log.storage.FileFailure;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -47,6 +48,9 @@ public final class DamagedFileException extends Exception {
       return new DamagedFileException(file + " is damaged: it ends too early");
     }
     String reason = FileFailure.describe(failure);
+    if (failure instanceof AccessDeniedException) {
+      return new DamagedFileException(reason + " (run this as the file's owner)", Kind.UNREADABLE);
+    }
     return new DamagedFileException(
         failure instanceof FileSystemException ? reason : file + " cannot be read: " + reason,
         Kind.UNREADABLE);

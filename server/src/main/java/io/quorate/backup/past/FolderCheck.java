@@ -48,7 +48,8 @@ public final class FolderCheck {
         cover(run);
       }
     }
-    if (covered.isEmpty()) {
+    // A file that cannot be read is no sign that the backup has failed.
+    if (covered.isEmpty() && (problems.isEmpty() || !catalog.hasUnreadable())) {
       problems.add(catalog.folder() + " has no usable base; check that its backup runs");
     }
   }

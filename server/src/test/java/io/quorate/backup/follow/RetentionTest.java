@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.backup.folder.Catalog;
+import io.quorate.backup.folder.FileNames;
 import io.quorate.backup.folder.RecordedRun;
+import io.quorate.backup.past.FolderCheck;
 import io.quorate.command.JsonOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,21 @@ final class RetentionTest {
     assertThat(RecordedFolder.values(folder.atTime(20_000))).isEqualTo(Map.of("a", "1"));
     assertThatThrownBy(() -> folder.at("1.0")).hasMessageContaining("before the earliest");
     assertThat(folder.verify().problems()).isEmpty();
+  }
+
+  @Test
+  void expiredFilesAreNotCalledMissingWhenTheOthersCannotBeRead(@TempDir Path copy)
+      throws Exception {
+    recordAndExpire(30_000, 130_000);
+    assertThat(path.resolve(FileNames.writes(1))).doesNotExist();
+    for (Path file : FileNames.list(path)) {
+      // Not even root can read a directory as a file.
+      Files.createDirectory(copy.resolve(file.getFileName()));
+    }
+
+    assertThat(new FolderCheck(Catalog.read(copy)).problems())
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("missing") || line.contains("no usable base"));
   }
 
   @Test
