@@ -144,12 +144,14 @@ public final class HttpServer {
       Class<? extends ServerChannel> channelType,
       String bindAddress,
       int port) {
+    var batches = new AcceptBatches(pipeline.connectionLimit());
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
             .channel(channelType)
             .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
-            .option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatches(pipeline.connectionLimit()))
+            .option(ChannelOption.RECVBUF_ALLOCATOR, batches)
+            .handler(batches.handler())
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)

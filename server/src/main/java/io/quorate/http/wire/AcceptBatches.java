@@ -1,8 +1,14 @@
 package io.quorate.http.wire;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decides how many connections a listening channel accepts in one iteration of its event loop.
@@ -22,8 +28,25 @@ public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator 
 
   private final ConnectionLimit limit;
 
+  /**
+   * The accepted connections that may still wait for another event loop, so that the limit does not
+   * know of them yet. Owned by the listening channel's loop.
+   */
+  private final List<Channel> handedOver = new ArrayList<>();
+
   public AcceptBatches(ConnectionLimit limit) {
     this.limit = limit;
+  }
+
+  /** The handler that the listening channel needs, before the one that hands connections over. */
+  public ChannelHandler handler() {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object accepted) {
+        handedOver.add((Channel) accepted);
+        context.fireChannelRead(accepted);
+      }
+    };
   }
 
   @Override
@@ -32,22 +55,20 @@ public final class AcceptBatches extends DefaultMaxMessagesRecvByteBufAllocator 
   }
 
   private final class Batch extends MaxMessageHandle {
-    private long accepted;
-    private long remaining;
+    private int remaining;
 
     @Override
     public void reset(ChannelConfig config) {
       super.reset(config);
-      // The limit does not know yet of connections that wait for another event loop.
-      long uncounted = Math.max(0, accepted - limit.counted());
+      // A connection that fails on its way is closed, and never reaches the limit.
+      handedOver.removeIf(connection -> connection.isRegistered() || !connection.isOpen());
       int fitting = limit.freeConnections(MAX_BATCH);
-      remaining = Math.max(fitting, EXCESS_BATCH) - uncounted;
+      remaining = Math.max(fitting, EXCESS_BATCH) - handedOver.size();
     }
 
     /** Called after each accepted connection. The transport stops by itself when none waits. */
     @Override
     public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
-      accepted++;
       return --remaining > 0;
     }
 

@@ -10,7 +10,6 @@ import io.quorate.memory.NodeMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,6 @@ public final class ConnectionLimit {
   private final BooleanSupplier usesTls;
   private final Semaphore operators = new Semaphore(MAX_OPERATORS);
   private final HttpCounts counts;
-  private final AtomicLong counted = new AtomicLong();
 
   /** The excess connections that may be closed to make room for others, in that order. */
   private final Deque<Channel> waiting = new ArrayDeque<>();
@@ -55,7 +53,6 @@ public final class ConnectionLimit {
 
   /** Counts a new connection, and returns whether it is within the limit. */
   public boolean accept(Channel channel) {
-    counted.incrementAndGet();
     counts.connections.incrementAndGet();
     channel.closeFuture().addListener(closed -> counts.connections.decrementAndGet());
     if (fitsInMemory() && acquireForClient(channel)) {
@@ -67,11 +64,6 @@ public final class ConnectionLimit {
       oldest.eventLoop().execute(() -> ExcessConnectionHandler.evict(oldest));
     }
     return false;
-  }
-
-  /** How many connections were ever passed to {@link #accept}. */
-  long counted() {
-    return counted.get();
   }
 
   /**

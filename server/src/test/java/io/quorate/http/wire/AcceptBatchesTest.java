@@ -18,21 +18,33 @@ final class AcceptBatchesTest {
 
   @Test
   void batchIsBounded() {
-    assertThat(batch(handle(limit(10_000, NodeMemory.unlimited())))).isEqualTo(1024);
+    assertThat(new Listener(limit(10_000, NodeMemory.unlimited())).batch()).isEqualTo(1024);
   }
 
   @Test
-  void connectionsThatWaitForAnotherEventLoopCountTowardsTheLimit() {
+  void connectionsThatWaitForAnotherEventLoopCountTowardsTheLimit() throws Exception {
     ConnectionLimit limit = limit(100, NodeMemory.unlimited());
-    RecvByteBufAllocator.ExtendedHandle handle = handle(limit);
-    assertThat(batch(handle)).isEqualTo(100);
+    var listener = new Listener(limit);
+    assertThat(listener.batch()).isEqualTo(100);
 
-    assertThat(batch(handle)).as("a transport always accepts one").isEqualTo(1);
+    assertThat(listener.batch()).as("a transport always accepts one").isEqualTo(1);
 
-    for (int initialized = 0; initialized < 101; initialized++) {
-      limit.accept(new EmbeddedChannel());
+    for (EmbeddedChannel connection : listener.accepted) {
+      connection.register();
+      limit.accept(connection);
     }
-    assertThat(batch(handle)).isEqualTo(16);
+    assertThat(listener.batch()).isEqualTo(16);
+  }
+
+  @Test
+  void connectionsThatFailBeforeTheyAreCountedFreeTheirSlots() {
+    var listener = new Listener(limit(100, NodeMemory.unlimited()));
+    assertThat(listener.batch()).isEqualTo(100);
+
+    // ServerBootstrap does this if it cannot hand a connection over.
+    listener.accepted.forEach(connection -> connection.unsafe().closeForcibly());
+
+    assertThat(listener.batch()).isEqualTo(100);
   }
 
   @Test
@@ -43,27 +55,38 @@ final class AcceptBatchesTest {
     do {
       open.add(new EmbeddedChannel());
     } while (limit.accept(open.get(open.size() - 1)));
-    assertThat(batch(handle(limit))).isEqualTo(16);
+    assertThat(new Listener(limit).batch()).isEqualTo(16);
 
     open.subList(0, 100).forEach(EmbeddedChannel::close);
 
-    assertThat(batch(handle(limit))).isBetween(50, 100);
+    assertThat(new Listener(limit).batch()).isBetween(50, 100);
   }
 
   private static ConnectionLimit limit(int connections, NodeMemory memory) {
     return new ConnectionLimit(connections, memory, () -> false, new HttpCounts());
   }
 
-  private static RecvByteBufAllocator.ExtendedHandle handle(ConnectionLimit limit) {
-    return new AcceptBatches(limit).newHandle();
-  }
+  private static final class Listener {
+    final List<EmbeddedChannel> accepted = new ArrayList<>();
+    private final EmbeddedChannel channel;
+    private final RecvByteBufAllocator.ExtendedHandle handle;
 
-  private static int batch(RecvByteBufAllocator.ExtendedHandle handle) {
-    handle.reset(new EmbeddedChannel().config());
-    int size = 1;
-    while (handle.continueReading()) {
-      size++;
+    Listener(ConnectionLimit limit) {
+      var batches = new AcceptBatches(limit);
+      this.channel = new EmbeddedChannel(batches.handler());
+      this.handle = batches.newHandle();
     }
-    return size;
+
+    /** Accepts one batch, and returns its size. */
+    int batch() {
+      int before = accepted.size();
+      handle.reset(channel.config());
+      do {
+        var connection = new EmbeddedChannel(/* register= */ false, /* hasDisconnect= */ false);
+        accepted.add(connection);
+        channel.writeInbound(connection);
+      } while (handle.continueReading());
+      return accepted.size() - before;
+    }
   }
 }
