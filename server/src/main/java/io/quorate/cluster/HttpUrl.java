@@ -1,6 +1,8 @@
 package io.quorate.cluster;
 
+import io.netty.util.NetUtil;
 import io.quorate.client.http.NodeUrl;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,6 +61,15 @@ public record HttpUrl(String scheme, String host, int port, String path) {
   /** Whether nodes can use this URL among themselves: without a path prefix. */
   public boolean isNodeUrl() {
     return path.isEmpty();
+  }
+
+  /**
+   * Whether the URL means loopback on every machine. Names are not resolved, because many machines
+   * resolve their own name to a loopback address.
+   */
+  public boolean isLoopback() {
+    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+    return literal == null ? host.equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
   }
 
   public boolean isEncrypted() {

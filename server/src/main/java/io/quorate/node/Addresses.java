@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * @param listening the URL of the bound address
  * @param forNodes where other nodes reach this node
  * @param forClients where clients are redirected to; may be a proxy
+ * @param isGuessed whether both URLs have the machine's host name, because no variable names one
  */
-record Addresses(String id, String listening, String forNodes, String forClients) {
+record Addresses(
+    String id, String listening, String forNodes, String forClients, boolean isGuessed) {
 
   private static final String FALLBACK_HOST = "localhost";
 
@@ -37,7 +39,12 @@ record Addresses(String id, String listening, String forNodes, String forClients
             .map(HttpUrl::toString)
             .orElse(scheme + id);
     String forClients = config.advertiseUrl().map(HttpUrl::toString).orElse(forNodes);
-    return new Addresses(id, scheme + bound, forNodes, forClients);
+    boolean isGuessed =
+        config.nodeId().isEmpty()
+            && config.nodeUrl().isEmpty()
+            && config.advertiseUrl().isEmpty()
+            && isWildcard(config.bindAddress().host());
+    return new Addresses(id, scheme + bound, forNodes, forClients, isGuessed);
   }
 
   /** All URLs under which this node was told that it is reached. */

@@ -126,7 +126,15 @@ final class FailoverRehearsal {
         Map.of("CLUSTER_URLS", cluster, "NODE_URL", url, "LEASE_MS", "300");
     NodeConfig config = NodeConfig.read(new Environment(variables));
     Identity identity =
-        new Identity(url, url, url, config.clusterUrls(), "local", port, System.nanoTime());
+        new Identity(
+            url,
+            url,
+            /* isGuessed= */ false,
+            url,
+            config.clusterUrls(),
+            "local",
+            port,
+            System.nanoTime());
     HttpServer http =
         new HttpServer(
             config.http(), NodeMemory.unlimited(), Credentials.UNSECURED, connections, forwards);

@@ -242,6 +242,7 @@ final class NodeRuntime {
         new Identity(
             addresses.id(),
             addresses.forClients(),
+            addresses.isGuessed(),
             addresses.forNodes(),
             config.clusterUrls(),
             transport.name(),

@@ -85,6 +85,10 @@ final class KnownMembers implements MemberDirectory {
 
   private KnownMember self(String url, KnownMember.Standing standing) {
     return new KnownMember(
-        driver.identity().id(), url, driver.identity().advertiseUrl(), true, standing);
+        driver.identity().id(),
+        url,
+        driver.identity().advertiseUrl(driver.core().state().membership()),
+        true,
+        standing);
   }
 }

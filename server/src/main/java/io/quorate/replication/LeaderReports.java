@@ -84,7 +84,7 @@ final class LeaderReports {
         Role.LEADER,
         leader.leadership().epoch(),
         identity.id(),
-        identity.advertiseUrl(),
+        advertiseUrl(),
         identity.incarnationHex(),
         identity.transport(),
         leader.lastVersion(),
@@ -305,10 +305,14 @@ final class LeaderReports {
     return new Members(leader.leadership().epoch(), nodes);
   }
 
+  private String advertiseUrl() {
+    return identity.advertiseUrl(driver.core().state().membership());
+  }
+
   private String ownUrl() {
     Membership members = driver.core().state().membership();
     return members == null || members.isRemoved()
-        ? identity.advertiseUrl()
+        ? identity.clientUrl()
         : members.urls().get(members.self());
   }
 
@@ -347,7 +351,7 @@ final class LeaderReports {
   String unknownFollowerMessage(String name) {
     boolean itself =
         name.equals(identity.id())
-            || HttpUrl.areSame(name, identity.advertiseUrl())
+            || HttpUrl.areSame(name, identity.clientUrl())
             || HttpUrl.areSame(name, ownUrl());
     if (isAmbiguous(name)) {
       return "several nodes have this NODE_ID; name the follower by its URL";

@@ -83,7 +83,8 @@ final class LeaderTracker implements LeaderSearch {
       return leaderExpected && !leading.leader().servingState().isServing()
           ? null
           : new LeaderAddress(
-              identity.advertiseUrl(), members == null ? null : members.urls().get(members.self()));
+              identity.advertiseUrl(members),
+              members == null ? null : members.urls().get(members.self()));
     }
     return core.view().leaderAddress().orElse(null);
   }

@@ -324,7 +324,7 @@ final class PeerRequestDispatcher {
               identity.id(),
               sentMillis,
               isElectionRequest ? failover.known() : null,
-              isElectionRequest ? identity.advertiseUrl() : null));
+              isElectionRequest ? identity.advertiseUrl(core.state().membership()) : null));
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
       response.complete(
           new ReplicationResponse(

@@ -228,7 +228,8 @@ class NodeConfigTest {
       throws InvalidVariableException, UnknownHostException {
     Addresses addresses = Addresses.of(leader("BIND_ADDRESS", any), 8080);
     String url = "http://" + InetAddress.getLocalHost().getHostName() + ":8080";
-    assertThat(addresses).isEqualTo(new Addresses(url.substring(7), url, url, url));
+    assertThat(addresses)
+        .isEqualTo(new Addresses(url.substring(7), url, url, url, /* isGuessed= */ false));
   }
 
   @ParameterizedTest

@@ -161,7 +161,14 @@ final class LoopbackNode {
     NodeDriver created =
         new NodeDriver(
             new Identity(
-                id, url(), url(), List.of(), "nio", process.incarnation(), System.nanoTime()),
+                id,
+                url(),
+                /* isGuessed= */ false,
+                url(),
+                List.of(),
+                "nio",
+                process.incarnation(),
+                System.nanoTime()),
             loop,
             NioSocketChannel.class,
             new NodeSettings(

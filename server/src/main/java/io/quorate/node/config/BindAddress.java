@@ -1,6 +1,5 @@
 package io.quorate.node.config;
 
-import io.netty.util.NetUtil;
 import io.quorate.cluster.HttpUrl;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -24,7 +23,6 @@ public record BindAddress(String host, boolean isConfined) {
 
   private static final String ALL_ADDRESSES = "0.0.0.0";
   private static final String LOOPBACK = "127.0.0.1";
-  private static final String LOCALHOST = "localhost";
 
   /**
    * Reads BIND_ADDRESS. Refuses a confined node whose variables name other machines.
@@ -58,17 +56,8 @@ public record BindAddress(String host, boolean isConfined) {
     return new BindAddress(host, true);
   }
 
-  /**
-   * Whether the URL means loopback on every machine. Names are not resolved, because many machines
-   * resolve their own name to a loopback address.
-   */
-  static boolean isLoopback(HttpUrl url) {
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(url.host());
-    return literal == null ? url.host().equalsIgnoreCase(LOCALHOST) : literal.isLoopbackAddress();
-  }
-
   private static void requireLoopback(String source, HttpUrl url) throws InvalidVariableException {
-    if (!isLoopback(url)) {
+    if (!url.isLoopback()) {
       throw InvalidVariableException.unset(
           Variable.BIND_ADDRESS, source + " names " + url.host() + ", but " + CONFINED);
     }

@@ -117,7 +117,7 @@ public final class StoredMembers {
   }
 
   private static boolean isLoopback(String url) {
-    return HttpUrl.parse(url).filter(BindAddress::isLoopback).isPresent();
+    return HttpUrl.parse(url).filter(HttpUrl::isLoopback).isPresent();
   }
 
   /** After a membership change, the stored URLs apply with their schemes. */

@@ -277,7 +277,7 @@ public final class Links implements Outbox {
     Membership members = members();
     return new LeaderInfo(
         identity.id(),
-        identity.advertiseUrl(),
+        identity.advertiseUrl(members),
         members
             .with(settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos())
             .seenBy(url),
