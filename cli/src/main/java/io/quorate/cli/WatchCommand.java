@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.client.Event;
+import io.quorate.client.HistoryGoneException;
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
@@ -8,6 +9,7 @@ import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
 import io.quorate.client.Watch;
 import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import java.io.IOException;
@@ -45,6 +47,23 @@ final class WatchCommand extends ClientCommand {
 
   @Override
   protected int run(QuorateClient client, Terminal terminal)
+      throws CommandException, IOException, InterruptedException {
+    try {
+      return watch(client, terminal);
+    } catch (HistoryGoneException gone) {
+      // The node's own advice names parameters of HTTP.
+      throw CommandException.of(
+          ExitStatus.of(gone),
+          "the nodes no longer have all writes that this watch needs; watch "
+              + (after == null ? "again" : "without --after")
+              + " for new writes, or see the earlier ones with history"
+              + (exact ? "" : " --prefix")
+              + ", which reads a backup with --from",
+          gone);
+    }
+  }
+
+  private int watch(QuorateClient client, Terminal terminal)
       throws IOException, InterruptedException {
     try (Watch watch = open(client, after, events -> print(events, terminal))) {
       Future<?> done = watch.done();
