@@ -71,7 +71,7 @@ public class TestNode implements NodeServices {
   public final List<String> watches = new ArrayList<>();
 
   public final TestWatch watch = new TestWatch();
-  WatchStart watchStart = new WatchStart.Started(watch, new Revision(3, 16));
+  WatchStart watchStart = new WatchStart.Started(watch, new Revision(3, 16), new Revision(3, 16));
 
   public final TestLeaderSearch leaderSearch = new TestLeaderSearch();
 

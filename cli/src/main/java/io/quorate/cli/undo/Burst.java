@@ -4,6 +4,7 @@ import io.quorate.cli.undo.History.Row;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -63,6 +64,10 @@ final class Burst {
   private final List<Row> head = new ArrayList<>();
 
   private final Set<Key> keys = new HashSet<>();
+
+  /** The states of those keys before this burst. */
+  private final Set<Replaced> replaced = EnumSet.noneOf(Replaced.class);
+
   private Row last;
   private int lastBatchSize;
   private long rows;
@@ -82,7 +87,9 @@ final class Burst {
       if (head.size() < MIN_WRITES) {
         head.add(row);
       }
-      keys.add(row.write().key());
+      if (keys.add(row.write().key())) {
+        replaced.add(row.replaced());
+      }
       last = row;
     }
     rows += write.size();
@@ -181,6 +188,10 @@ final class Burst {
 
   int keys() {
     return keys.size();
+  }
+
+  Set<Replaced> replaced() {
+    return replaced;
   }
 
   /** The moment to go back to; null if it is not known, or if values have only expired. */

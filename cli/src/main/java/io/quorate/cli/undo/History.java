@@ -34,6 +34,7 @@ final class History {
    * @param latestMillis the write was confirmed before this time; 0 if that is unknown
    * @param witnessed whether the timeline has this write, and not only its result in a base
    * @param before the revision before the write or its batch; null if a revert cannot go there
+   * @param replaced the key's state before this write
    */
   record Row(
       String event,
@@ -41,13 +42,14 @@ final class History {
       long earliestMillis,
       long latestMillis,
       boolean witnessed,
-      @Nullable Revision before) {
+      @Nullable Revision before,
+      Replaced replaced) {
 
     private static final long EXACT_MILLIS = 2_000;
 
     static Row ofBase(String event, Mutation write, @Nullable Mark latest) {
       long latestMillis = latest == null ? 0 : latest.receivedMillis();
-      return new Row(event, write, 0, latestMillis, /* witnessed= */ false, null);
+      return new Row(event, write, 0, latestMillis, /* witnessed= */ false, null, Replaced.UNKNOWN);
     }
 
     /** Whether the two times are known, and close enough to count as one. */
@@ -75,6 +77,11 @@ final class History {
 
   /** The revision of each key whose last row has a value. */
   private final Map<Key, Revision> present = new HashMap<>();
+
+  /** What the next write would replace, for each key with a row in the current run. */
+  private final Map<Key, Replaced> states = new HashMap<>();
+
+  private final long nowMillis = System.currentTimeMillis();
 
   private boolean foundAny;
 
@@ -112,11 +119,13 @@ final class History {
     Marks marks = recorded == null ? null : new Marks(recorded);
     Revision first = run.firstComplete();
     Revision after = run.start();
+    states.clear();
     if (first != null) {
       PastState base = PastState.loadFirst(run, first, keys, progress);
       reportOlder(base, after, recorded == null ? null : recorded.files().get(0).header().mark());
       read(run, after, first.version(), marks);
       reportAbsent(base, marks);
+      base.entries().values().forEach(this::remember);
       after = first;
     }
     read(run, after, run.end().version(), marks);
@@ -153,12 +162,13 @@ final class History {
     run.read(
         after,
         through,
-        write -> {
-          Revision before = revisionBefore(write.get(0), run);
+        (write, beforeBatch) -> {
+          Revision before = isKnown(beforeBatch, run) ? beforeBatch : null;
+          Replaced unseen = run.firstComplete() == null ? Replaced.UNKNOWN : Replaced.ABSENT;
           List<Row> rows = new ArrayList<>();
           for (Mutation mutation : write) {
             if (keys.contains(mutation.key())) {
-              rows.add(toRow(mutation, marks, before));
+              rows.add(toRow(mutation, marks, before, states.getOrDefault(mutation.key(), unseen)));
             }
           }
           if (!rows.isEmpty()) {
@@ -168,18 +178,18 @@ final class History {
         progress.ofBytes(run.bytesBetween(after.version(), through)));
   }
 
-  /** Null before a run's first base, and where the nodes' history begins: no key is known there. */
-  private static @Nullable Revision revisionBefore(Mutation write, Run run) {
-    var before = new Revision(write.epoch(), write.version() - 1);
+  /**
+   * False before a run's first base, and where the nodes' history begins: no key is known there.
+   */
+  private static boolean isKnown(Revision revision, Run run) {
     Revision first = run.firstComplete();
-    boolean known =
-        first != null
-            ? first.version() <= before.version()
-            : run.recorded() == null && run.start().version() < before.version();
-    return known ? before : null;
+    return first != null
+        ? first.version() <= revision.version()
+        : run.recorded() == null && run.start().version() < revision.version();
   }
 
-  private static Row toRow(Mutation write, @Nullable Marks marks, @Nullable Revision before)
+  private static Row toRow(
+      Mutation write, @Nullable Marks marks, @Nullable Revision before, Replaced replaced)
       throws DamagedFileException {
     String deletion = write.attributes().expiry() ? "expire" : "delete";
     String event = write.isDelete() ? deletion : "put";
@@ -191,14 +201,16 @@ final class History {
     long latestMillis = later == null ? 0 : later.receivedMillis();
     if (later != null && latestMillis < earliestMillis) {
       // The clock was set back, so either time may be wrong.
-      return new Row(event, write, 0, 0, /* witnessed= */ true, before);
+      return new Row(event, write, 0, 0, /* witnessed= */ true, before, replaced);
     }
-    return new Row(event, write, earliestMillis, latestMillis, /* witnessed= */ true, before);
+    return new Row(
+        event, write, earliestMillis, latestMillis, /* witnessed= */ true, before, replaced);
   }
 
   private void report(List<Row> rows) throws IOException {
     for (Row row : rows) {
       Mutation write = row.write();
+      remember(write);
       if (write.isDelete()) {
         present.remove(write.key());
       } else {
@@ -207,6 +219,12 @@ final class History {
     }
     foundAny = true;
     output.write(rows);
+  }
+
+  private void remember(Mutation write) {
+    states.put(
+        write.key(),
+        write.isDelete() ? Replaced.ABSENT : Replaced.of(write.attributes(), nowMillis));
   }
 
   private String summary(Timeline timeline) {

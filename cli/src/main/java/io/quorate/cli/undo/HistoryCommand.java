@@ -15,6 +15,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.time.ZoneId;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -102,12 +103,14 @@ final class HistoryCommand extends PastCommand {
   /** The revisions of one key are the wrong moments for the other keys of its prefix. */
   private static void adviseOnOneKey(boolean found, HistoryPrinter output, OfferedCommands offered)
       throws IOException {
-    Revision before = output.beforeLastDelete();
+    History.Row delete = output.lastDelete();
+    Revision before = delete == null ? null : delete.before();
     if (!found) {
       output.note("for the keys that begin with this text, add --prefix");
-    } else if (before != null) {
+    } else if (delete != null && before != null) {
       output.note("if other keys were deleted too, run history with their prefix and --prefix");
-      output.note("to bring back only this key: " + offered.preview(before));
+      output.note(
+          offered.wayBack("to bring back only this key", before, Set.of(delete.replaced())));
     }
   }
 }

@@ -31,6 +31,7 @@ final class HistoryPrinter implements History.Output {
   private final Detail detail;
   private final Bursts bursts = new Bursts(this::print);
 
+  /** The last row, apart from deletes of a key that was already absent. */
   private @Nullable Row last;
 
   HistoryPrinter(
@@ -50,7 +51,11 @@ final class HistoryPrinter implements History.Output {
 
   @Override
   public void write(List<Row> rows) throws IOException {
-    last = rows.get(rows.size() - 1);
+    for (Row row : rows) {
+      if (!row.write().isDelete() || row.replaced() != Replaced.ABSENT) {
+        last = row;
+      }
+    }
     if (detail != Detail.WRITES) {
       bursts.add(rows);
     }
@@ -68,9 +73,9 @@ final class HistoryPrinter implements History.Output {
     PastCommand.note(terminal, line);
   }
 
-  /** The revision before the last row, if that is a delete; otherwise null. */
-  @Nullable Revision beforeLastDelete() {
-    return last != null && last.event().equals("delete") ? last.before() : null;
+  /** The last change, if that is a delete; otherwise null. */
+  @Nullable Row lastDelete() {
+    return last != null && last.event().equals("delete") ? last : null;
   }
 
   private void print(Row row) throws IOException {
@@ -135,7 +140,7 @@ final class HistoryPrinter implements History.Output {
   private String wayBack(Burst burst) {
     Revision before = burst.before();
     if (before != null) {
-      return "\tto go back: " + offered.preview(before);
+      return "\t" + offered.wayBack("to go back", before, burst.replaced());
     }
     boolean byClient = burst.kind() == Burst.Kind.DELETE || burst.kind() == Burst.Kind.WRITE;
     return byClient ? "\tthe state before is unknown" : "";

@@ -25,8 +25,38 @@ record OfferedCommands(String program, Selection keys, ParseResult given) {
           "--all-keys");
 
   /** Shows what going back to this revision would change. */
-  String preview(Revision at) {
+  private String preview(Revision at) {
     return revert(Set.of(), "--at", at.toString());
+  }
+
+  /**
+   * The way back to the revision before some deletes or overwrites, with what it needs.
+   *
+   * @param purpose such as "to go back"
+   * @param replaced the states of the written keys at that revision
+   */
+  String wayBack(String purpose, Revision at, Set<Replaced> replaced) {
+    String revision = at.toString();
+    if (replaced.contains(Replaced.UNKNOWN)) {
+      return replaced.contains(Replaced.PERMANENT)
+          ? "some keys need --from with a backup; " + purpose + ": " + preview(at)
+          : "the earlier state needs a backup; "
+              + purpose
+              + ": "
+              + revert(Set.of("--from"), "--at", revision, "--from", "BACKUP");
+    }
+    if (replaced.contains(Replaced.PERMANENT)) {
+      return purpose + ": " + preview(at);
+    }
+    if (replaced.contains(Replaced.EXPIRING)) {
+      return "unless these are locks or leases, "
+          + purpose
+          + ": "
+          + revert(Set.of(), "--at", revision, "--expiring");
+    }
+    return replaced.contains(Replaced.ABSENT)
+        ? purpose + ": " + preview(at)
+        : "revert brings back no value that has expired, or had a lease or a grace period";
   }
 
   /** Applies a preview that has seen the writes through this revision. */

@@ -140,6 +140,7 @@ final class RevertCommand extends PastCommand {
       if (previewed != null) {
         // Read after the listing, so that the writes during this command are found too.
         Run latest = openBackup().continuedBy(nodes, steps.keys()).lastRun();
+        previewed = latest.batchBoundary(previewed);
         changes = steps.withoutConflicts(changes, previewed, latest);
       }
       // A second run must not overwrite what others write in between.

@@ -52,7 +52,7 @@ record RevertSteps(
     now.read(
         after,
         end,
-        write -> {
+        (write, before) -> {
           if (write.get(0).epoch() < after.epoch()) {
             throw CommandException.failed(
                 "revision "

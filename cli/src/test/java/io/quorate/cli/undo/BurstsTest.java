@@ -92,7 +92,8 @@ final class BurstsTest {
     for (int i = 0; i < count; i++) {
       byte[] value = event.equals("put") ? new byte[0] : null;
       var write = new Mutation(Key.of(Integer.toString(firstKey + i)), value, 1, ++version);
-      rows.add(new Row(event, write, millis, millis, /* witnessed= */ true, before));
+      rows.add(
+          new Row(event, write, millis, millis, /* witnessed= */ true, before, Replaced.PERMANENT));
     }
     bursts.add(rows);
   }

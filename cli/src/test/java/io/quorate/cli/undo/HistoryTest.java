@@ -3,14 +3,18 @@ package io.quorate.cli.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.undo.Store.Run;
+import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that a history offers lead to the right moments, on a real node. */
 final class HistoryTest {
@@ -116,6 +120,81 @@ final class HistoryTest {
     assertThat(store.run("history", "c/", "--prefix", "--json").out().lines().skip(10))
         .hasSize(10)
         .allMatch(line -> line.contains("\"before\":\"1.10\""));
+  }
+
+  /** A large value is sent in pieces. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 20_000, 200_000})
+  void revisionBeforeABatchAlsoPrecedesItsOtherKeys(int valueBytes) {
+    store.put("other", "1");
+    client.batch(
+        List.of(
+            Operation.put("a/1", "1"),
+            Operation.put("b/1", "v".repeat(valueBytes)),
+            Operation.put("c/1", "1"),
+            Operation.put("b/2", "1")));
+
+    assertThat(store.run("history", "b/", "--prefix", "--json").out().lines())
+        .hasSize(2)
+        .allMatch(line -> line.contains("\"before\":\"1.1\""));
+    assertThat(store.run("history", "b/", "--prefix", "--summary").out()).endsWith("--at 1.1\n");
+  }
+
+  @Test
+  void valueThatIsOlderThanTheHistoryIsOfferedOnlyWithABackup() {
+    try (var small = new Store(files)) {
+      small.put("c/old", "1");
+      small.forgetHistory();
+      small.put("c/new", "1");
+      small.client().deletePrefix("c/");
+
+      assertThat(small.run("history", "c/old").err()).endsWith("--from BACKUP\n");
+      assertThat(small.run("history", "c/new").err()).doesNotContain("--from");
+      assertThat(small.run("history", "c/o", "--prefix", "--summary").out())
+          .endsWith("--from BACKUP\n");
+      assertThat(small.run("history", "c/", "--prefix", "--summary").out())
+          .contains("some keys need --from with a backup");
+    }
+  }
+
+  @Test
+  void offerSkipsADeleteThatRemovedNothing() {
+    store.put("c/a", "good");
+    client.delete("c/a");
+    client.delete("c/a");
+    client.delete("c/never");
+
+    store.previewAndApply(Store.commandsIn(store.run("history", "c/a").err()).get(0));
+
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "good"));
+    assertThat(Store.commandsIn(store.run("history", "c/never").err())).isEmpty();
+  }
+
+  @Test
+  void offerForAValueWithATimeToLiveBringsItBack() {
+    client.batch(List.of(Operation.put("c/a", "good").ttl(Duration.ofHours(1))));
+    client.delete("c/a");
+
+    String advice = store.run("history", "c/a").err();
+    store.previewAndApply(Store.commandsIn(advice).get(0));
+
+    assertThat(advice).contains("unless these are locks or leases");
+    assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "good"));
+  }
+
+  @Test
+  void watchAfterAForgottenRevisionAdvisesOnlyWhatCommandsCanDo() {
+    try (var small = new Store(files)) {
+      String forgotten = small.put("c/a", "1");
+      small.forgetHistory();
+
+      Run watch = small.run("watch", "c/", "--after", forgotten);
+
+      assertThat(watch.status()).isOne();
+      assertThat(watch.err())
+          .contains("without --after", "history --prefix")
+          .doesNotContain("from=", "Last-Event-ID");
+    }
   }
 
   @Test

@@ -31,6 +31,8 @@ public final class EventReader {
 
   private final BufferedReader lines;
 
+  private String beforeBatch = "";
+
   /** Reads the body of a watch's response. */
   public EventReader(InputStream body) {
     this.lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
@@ -44,6 +46,9 @@ public final class EventReader {
     List<Event> events = new ArrayList<>();
     while (true) {
       Map<String, String> fields = readFields();
+      if (events.isEmpty()) {
+        beforeBatch = fields.getOrDefault("before_batch", "");
+      }
       String name = fields.getOrDefault("event", "");
       if (name.equals("put") || name.equals("delete")) {
         JsonObject data =
@@ -67,6 +72,11 @@ public final class EventReader {
         return new Step(List.of(), Revision.parse(id), !heldBack && !name.equals("cut"));
       }
     }
+  }
+
+  /** The field {@code before_batch} of the latest step; empty if it has none. */
+  public String beforeBatch() {
+    return beforeBatch;
   }
 
   /** The fields up to the next blank line. */

@@ -178,6 +178,38 @@ public final class Feed {
   }
 
   /**
+   * The revision before this event's batch, if only writes of other keys precede the event in that
+   * batch. Null if the event begins its batch, or if an earlier event does.
+   */
+  public @Nullable Revision beforeHiddenWrites(Revision event, WatchedKeys keys) {
+    long version = event.version() - 1;
+    for (; history.backlog().restOfBatch(version) > 0; version--) {
+      if (matches(version, keys)) {
+        return null;
+      }
+    }
+    return version == event.version() - 1 ? null : new Revision(event.epoch(), version);
+  }
+
+  /**
+   * The revision before the batch that this revision divides, or else the same revision. Null if
+   * this node does not have that version yet.
+   */
+  public @Nullable Revision batchBoundary(Revision revision) {
+    Backlog writes = history.backlog();
+    long version = revision.version();
+    if (version > writes.last()) {
+      return null;
+    }
+    if (history.revisionAt(version).equals(revision)) {
+      while (writes.restOfBatch(version) > 0) {
+        version--;
+      }
+    }
+    return new Revision(revision.epoch(), version);
+  }
+
+  /**
    * The write with this revision, its expiry converted to wall time; null if it is no longer
    * retained.
    */

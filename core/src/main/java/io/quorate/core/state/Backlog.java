@@ -102,6 +102,9 @@ public final class Backlog {
   /** Version of the newest write's last mutation, which may not be appended yet. */
   private long newestEnd;
 
+  /** No batch has a version above this one, so later mutations are dropped without decoding. */
+  private long batchesThrough;
+
   /** Bytes of all mutations before {@link #first}. */
   private long droppedBytes;
 
@@ -159,16 +162,24 @@ public final class Backlog {
     if (last > newestEnd) {
       newestBegin = last;
       newestEnd = last + mutation.attributes().mutationsAfter();
+      if (newestEnd > last && !mutation.attributes().listed()) {
+        batchesThrough = newestEnd;
+      }
     }
     trimTo(limitBytes);
   }
 
-  /** Drops the oldest mutations until the rest fits, or only the newest write is left. */
+  /**
+   * Drops the oldest mutations until the rest fits, or only the newest write is left. A batch goes
+   * as a whole, because a reader would take its remainder for all of it.
+   */
   void trimTo(long maxBytes) {
     while (sizeBytes() > maxBytes && first < newestBegin) {
-      droppedBytes = endBytes[slot(first)];
-      release(first);
-      first++;
+      long end = first > batchesThrough ? first : first + restOfBatch(first);
+      for (; first <= end && first < newestBegin; first++) {
+        droppedBytes = endBytes[slot(first)];
+        release(first);
+      }
     }
   }
 

@@ -160,6 +160,16 @@ final class HistoryTest {
   }
 
   @Test
+  void historyNeverBeginsWithinABatch() {
+    history.advance(1, 0);
+    for (long first = 1; first < 300; first += 10) {
+      history.applied(batch(first, 10), 1, first + 9);
+      assertThat(history.beginning().version() % 10).isZero();
+    }
+    assertThat(history.beginning().version()).isPositive();
+  }
+
+  @Test
   void newestBatchIsKeptCompletelyHoweverLarge() {
     history.advance(1, 0);
     applied(1, 1, 1);

@@ -1,5 +1,6 @@
 package io.quorate.backup.cluster;
 
+import io.quorate.backup.folder.WriteVisitor;
 import io.quorate.client.Event;
 import io.quorate.client.KeyValue;
 import io.quorate.client.http.NodeUrl;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A watch on one connection. Unlike the client's watches, it never resumes by itself, because its
@@ -25,8 +27,11 @@ public final class WriteStream implements AutoCloseable {
    * A whole write, or a heartbeat without mutations.
    *
    * @param position all selected writes through this revision have been delivered
+   * @param before the revision before the write's batch, which may begin with other keys. For the
+   *     first step, the revision before the batch that the position divides, or else the position.
+   *     Null if the node does not know it
    */
-  public record Step(List<Mutation> write, Revision position) {}
+  public record Step(List<Mutation> write, Revision position, @Nullable Revision before) {}
 
   private final NodeUrl node;
   private final StreamedResponse response;
@@ -54,7 +59,11 @@ public final class WriteStream implements AutoCloseable {
     for (Event event : step.events()) {
       write.add(toMutation(event, step.events().size() - write.size() - 1));
     }
-    return new Step(write, new Revision(step.position().epoch(), step.position().version()));
+    var position = new Revision(step.position().epoch(), step.position().version());
+    if (!events.beforeBatch().isEmpty()) {
+      return new Step(write, position, Revision.parse(events.beforeBatch()).orElse(null));
+    }
+    return new Step(write, position, write.isEmpty() ? position : WriteVisitor.before(write));
   }
 
   private static Mutation toMutation(Event event, int mutationsAfter) {

@@ -90,6 +90,23 @@ public record RecordedRun(
     }
   }
 
+  /** The revision before the batch that this revision divides, or else the same revision. */
+  public Revision batchBoundary(Revision revision)
+      throws CommandException, DamagedFileException, IOException {
+    long version = revision.version();
+    List<Revision> divided = new ArrayList<>();
+    read(
+        files.get(indexAfter(version)).header().after().version(),
+        version,
+        (write, before) -> {
+          if (write.get(write.size() - 1).version() > version) {
+            divided.add(before);
+          }
+        },
+        bytes -> {});
+    return divided.isEmpty() ? revision : divided.get(0);
+  }
+
   private static void decode(ByteBuffer block, long after, long through, WriteVisitor visitor)
       throws CommandException, DamagedFileException, IOException {
     List<Mutation> write = new ArrayList<>();
@@ -99,7 +116,7 @@ public record RecordedRun(
       if (mutation.attributes().mutationsAfter() == 0) {
         long first = write.get(0).version();
         if (first > after && first <= through) {
-          visitor.visit(write);
+          visitor.visit(write, WriteVisitor.before(write));
         }
         write = new ArrayList<>();
       }

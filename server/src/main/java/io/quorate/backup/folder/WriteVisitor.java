@@ -2,6 +2,7 @@ package io.quorate.backup.folder;
 
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,9 +10,16 @@ import java.util.List;
 public interface WriteVisitor {
 
   /**
-   * Receives a single mutation, or all those of a batch.
+   * Receives a single mutation, or all selected ones of a batch.
    *
+   * @param before the revision before the whole batch
    * @throws IOException if the command's output cannot be written
    */
-  void visit(List<Mutation> write) throws CommandException, DamagedFileException, IOException;
+  void visit(List<Mutation> write, Revision before)
+      throws CommandException, DamagedFileException, IOException;
+
+  /** The revision before the first of these mutations. */
+  static Revision before(List<Mutation> write) {
+    return new Revision(write.get(0).epoch(), write.get(0).version() - 1);
+  }
 }

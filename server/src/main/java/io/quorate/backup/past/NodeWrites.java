@@ -80,7 +80,7 @@ final class NodeWrites {
             throw new ClusterException(stream.node() + " no longer follows its leader");
           }
           if (!step.write().isEmpty() && step.write().get(0).version() <= last) {
-            visitor.visit(step.write());
+            visitor.visit(step.write(), requireBefore(step, stream));
             fromStart = false;
           }
           if (step.position().version() > position.version()) {
@@ -94,15 +94,46 @@ final class NodeWrites {
           throw CommandException.failed(
               "the nodes have just dropped the writes after " + position + "; try again");
         }
-        start = ahead(gone.start(), attempts);
+        start = batchBoundary(ahead(gone.start(), attempts));
         position = start;
       } catch (ClusterException failed) {
-        if (failed.isRefusal() || ++attempts > MAX_ATTEMPTS) {
-          throw failed.toCommandException(failed.line() + "; try again");
-        }
-        Thread.sleep(Cluster.RETRY_PAUSE.toMillis());
+        pauseOrThrow(failed, ++attempts);
       }
     }
+  }
+
+  /**
+   * The revision before the batch that this revision divides, or else the same revision. Only the
+   * node can tell: the batch may have keys that are not selected, or that the token may not read.
+   * Also returns the same revision if the nodes no longer have it, which {@link #read} reports.
+   */
+  Revision batchBoundary(Revision revision) throws CommandException, InterruptedException {
+    for (int attempts = 1; ; attempts++) {
+      try (WriteStream stream = cluster.watch(leader, revision, keys)) {
+        return requireBefore(stream.next(), stream);
+      } catch (WritesGoneException gone) {
+        return revision;
+      } catch (ClusterException failed) {
+        pauseOrThrow(failed, attempts);
+      }
+    }
+  }
+
+  private static Revision requireBefore(WriteStream.Step step, WriteStream stream)
+      throws ClusterException {
+    Revision before = step.before();
+    if (before == null) {
+      throw new ClusterException(stream.node() + " does not have " + step.position() + " yet");
+    }
+    return before;
+  }
+
+  private static void pauseOrThrow(ClusterException failed, int attempts)
+      throws CommandException, InterruptedException {
+    if (failed.isRefusal() || attempts > MAX_ATTEMPTS) {
+      throw failed.toCommandException(failed.line() + "; try again");
+    }
+    Thread.sleep(Cluster.RETRY_PAUSE.toMillis());
   }
 
   /** A start that a busy node will still have when the next request arrives. */

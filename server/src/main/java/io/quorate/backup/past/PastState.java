@@ -108,19 +108,22 @@ public final class PastState {
       after =
           new Revision(after.epoch(), Math.min(after.version(), baseHead.state().appliedVersion()));
     }
-    run.read(after, at.version(), write -> apply(write, at), bytes);
-    if (run.start().version() > at.version()) {
+    if (!isRecorded) {
+      // The nodes send only the selected keys of a batch, which may all precede this revision.
+      revision = run.batchBoundary(at);
+    }
+    run.read(after, at.version(), (write, before) -> apply(write, before, at), bytes);
+    if (run.start().version() > revision.version()) {
       throw CommandException.failed("the nodes have just dropped the writes after " + at);
     }
   }
 
-  private void apply(List<Mutation> write, Revision at) throws CommandException {
-    Mutation first = write.get(0);
-    if (first.epoch() > at.epoch()) {
+  private void apply(List<Mutation> write, Revision before, Revision at) throws CommandException {
+    if (before.epoch() > at.epoch()) {
       throw notInHistory(at);
     }
-    if (write.get(write.size() - 1).version() > at.version()) {
-      revision = new Revision(first.epoch(), first.version() - 1);
+    if (write.get(write.size() - 1).version() > revision.version()) {
+      revision = before;
     } else {
       write.forEach(this::apply);
     }

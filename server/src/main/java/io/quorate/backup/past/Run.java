@@ -93,6 +93,18 @@ public final class Run {
     return recorded == null && start().equals(Revision.NONE) ? Revision.NONE : null;
   }
 
+  /** The revision before the batch that this revision divides, or else the same revision. */
+  public Revision batchBoundary(Revision revision)
+      throws CommandException, DamagedFileException, IOException, InterruptedException {
+    if (revision.version() <= start().version() || revision.version() >= end().version()) {
+      return revision;
+    }
+    if (recorded != null && revision.version() <= recorded.end().version()) {
+      return recorded.batchBoundary(revision);
+    }
+    return nodes == null ? revision : nodes.batchBoundary(revision);
+  }
+
   /** At most how many bytes {@link #read} takes from files. */
   public long bytesBetween(long after, long through) {
     return recorded == null ? 0 : recorded.bytesBetween(after, through);

@@ -134,8 +134,7 @@ public final class WatchAction implements Action {
                   begun.stream().end(ErrorCode.UNAUTHENTICATED, "the client's token was revoked"));
       return events(
           new WatchEvents(
-              begun.stream(),
-              begun.after(),
+              begun,
               request,
               exchange.loop(),
               permit,

@@ -6,6 +6,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.error.ErrorCode;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.WatchPart;
+import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.api.WatchStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,14 +45,14 @@ final class WatchEvents implements BodyParts {
    * @param onClose run when the watch is closed
    */
   WatchEvents(
-      WatchStream stream,
-      Revision after,
+      WatchStart.Started start,
       WatchRequest request,
       Executor loop,
       WatchLimiter.Permit permit,
       IntConsumer onEvents,
       Runnable onClose) {
-    this.stream = stream;
+    Revision after = start.after();
+    this.stream = start.stream();
     this.eventSource = request.eventSource();
     this.announced = after;
     this.loop = loop;
@@ -60,8 +61,8 @@ final class WatchEvents implements BodyParts {
     this.onClose = onClose;
     // A client that has named its start names it again when it reconnects.
     boolean asEvent = eventSource && request.after().isEmpty();
-    this.opening =
-        Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, asEvent));
+    Revision boundary = request.after().isEmpty() ? after : start.boundary();
+    this.opening = Unpooled.wrappedBuffer(EventEncoder.opening(after, boundary, asEvent));
   }
 
   @Override

@@ -111,6 +111,14 @@ public final class EventTexts {
     this.memory = memory;
   }
 
+  /**
+   * The line that names the revision before a batch. It differs between watches, so it is no part
+   * of a shared text. {@code EventSource} ignores this field.
+   */
+  public static String beforeBatchLine(String revision) {
+    return "before_batch: " + revision + "\n";
+  }
+
   public long heldBytes() {
     return memory.usedBytes();
   }

@@ -14,6 +14,7 @@ import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class Watch implements WatchStream {
 
   private record Ending(ErrorCode code, String reason) {}
+
+  private static final byte[] NO_LINE = {};
 
   private final EventLoop loop;
   private final Watches watches;
@@ -216,7 +219,8 @@ final class Watch implements WatchStream {
         return;
       }
       byte[] bytes = text.bytes();
-      if (bytes == null || bytes.length > freeBytes) {
+      byte[] batchLine = batchLine(event);
+      if (bytes == null || batchLine.length + bytes.length > freeBytes) {
         if (part.isEmpty()) {
           sendPiece(text);
         } else {
@@ -224,11 +228,22 @@ final class Watch implements WatchStream {
         }
         return;
       }
+      if (batchLine.length > 0) {
+        part.add(batchLine);
+      }
       part.add(bytes);
-      freeBytes -= bytes.length;
+      freeBytes -= batchLine.length + bytes.length;
       last = event;
     }
     sendEvents(part, found.reached());
+  }
+
+  /** Says where the event's batch begins, if the reader cannot see that; otherwise empty. */
+  private byte[] batchLine(Revision event) {
+    Revision before = feed.beforeHiddenWrites(event, keys);
+    return before == null
+        ? NO_LINE
+        : EventTexts.beforeBatchLine(before.toString()).getBytes(StandardCharsets.UTF_8);
   }
 
   private void sendEvents(List<byte[]> part, Revision reached) {
@@ -246,17 +261,19 @@ final class Watch implements WatchStream {
   /** Begins or continues a large event. A failure to encode the event ends only this watch. */
   private void sendPiece(EventTexts.Text text) {
     try {
+      byte[] batchLine = NO_LINE;
       if (partial == null) {
+        batchLine = batchLine(text.event());
         begin(text);
       }
-      sendNextPiece(text);
+      sendNextPiece(batchLine, text);
     } catch (RuntimeException | OutOfMemoryError failure) {
       fail(failure);
     }
   }
 
   /** Sends the next piece of the event in progress. */
-  private void sendNextPiece(EventTexts.Text text) {
+  private void sendNextPiece(byte[] batchLine, EventTexts.Text text) {
     if (text.isEvicted()) {
       fail(new StreamAbortedException("this node no longer has the rest of an event"));
       return;
@@ -279,7 +296,10 @@ final class Watch implements WatchStream {
       releasePartial();
       moveTo(text.event());
     }
-    sendEvents(piece);
+    sendEvents(
+        batchLine.length == 0
+            ? piece
+            : Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(batchLine), piece));
   }
 
   private void releasePartial() {

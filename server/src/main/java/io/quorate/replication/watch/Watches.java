@@ -153,7 +153,7 @@ public final class Watches {
     } else if (core.view().removed()) {
       watch.end(ErrorCode.REMOVED, REMOVED);
     }
-    return new WatchStart.Started(watch, after);
+    return new WatchStart.Started(watch, after, feed.batchBoundary(after));
   }
 
   /** Whether this revision is known to be lost in a restore. */
