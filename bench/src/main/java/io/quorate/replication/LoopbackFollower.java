@@ -35,6 +35,7 @@ public final class LoopbackFollower {
             new Identity(
                 "f0:8080",
                 "http://f0:8080",
+                /* isGuessed= */ false,
                 "http://f0:8080",
                 List.of(),
                 "embedded",

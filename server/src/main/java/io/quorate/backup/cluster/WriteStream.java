@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A watch on one connection. Unlike the client's watches, it never resumes by itself, because its
@@ -27,11 +26,10 @@ public final class WriteStream implements AutoCloseable {
    * A whole write, or a heartbeat without mutations.
    *
    * @param position all selected writes through this revision have been delivered
-   * @param before the revision before the write's batch, which may begin with other keys. For the
-   *     first step, the revision before the batch that the position divides, or else the position.
-   *     Null if the node does not know it
+   * @param before the revision before the write's batch, which may begin with other keys; for a
+   *     heartbeat, its position
    */
-  public record Step(List<Mutation> write, Revision position, @Nullable Revision before) {}
+  public record Step(List<Mutation> write, Revision position, Revision before) {}
 
   private final NodeUrl node;
   private final StreamedResponse response;
@@ -47,6 +45,20 @@ public final class WriteStream implements AutoCloseable {
     return node;
   }
 
+  /**
+   * The revision before the batch that this stream's start divides, or else that start.
+   *
+   * @throws ClusterException if the node does not have that write yet
+   */
+  public Revision batchBoundary(Revision start) throws ClusterException {
+    String before = response.head().header("Before-Batch");
+    if (before.isEmpty()) {
+      return start;
+    }
+    return Revision.parse(before)
+        .orElseThrow(() -> new ClusterException(node + " does not have " + start + " yet"));
+  }
+
   /** Waits for the next step. Fails when the stream ends. */
   public Step next() throws ClusterException {
     EventReader.Step step;
@@ -60,10 +72,11 @@ public final class WriteStream implements AutoCloseable {
       write.add(toMutation(event, step.events().size() - write.size() - 1));
     }
     var position = new Revision(step.position().epoch(), step.position().version());
-    if (!events.beforeBatch().isEmpty()) {
-      return new Step(write, position, Revision.parse(events.beforeBatch()).orElse(null));
-    }
-    return new Step(write, position, write.isEmpty() ? position : WriteVisitor.before(write));
+    Revision before =
+        write.isEmpty()
+            ? position
+            : Revision.parse(events.beforeBatch()).orElse(WriteVisitor.before(write));
+    return new Step(write, position, before);
   }
 
   private static Mutation toMutation(Event event, int mutationsAfter) {

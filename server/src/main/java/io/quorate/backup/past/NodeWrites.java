@@ -80,7 +80,7 @@ final class NodeWrites {
             throw new ClusterException(stream.node() + " no longer follows its leader");
           }
           if (!step.write().isEmpty() && step.write().get(0).version() <= last) {
-            visitor.visit(step.write(), requireBefore(step, stream));
+            visitor.visit(step.write(), step.before());
             fromStart = false;
           }
           if (step.position().version() > position.version()) {
@@ -110,22 +110,13 @@ final class NodeWrites {
   Revision batchBoundary(Revision revision) throws CommandException, InterruptedException {
     for (int attempts = 1; ; attempts++) {
       try (WriteStream stream = cluster.watch(leader, revision, keys)) {
-        return requireBefore(stream.next(), stream);
+        return stream.batchBoundary(revision);
       } catch (WritesGoneException gone) {
         return revision;
       } catch (ClusterException failed) {
         pauseOrThrow(failed, attempts);
       }
     }
-  }
-
-  private static Revision requireBefore(WriteStream.Step step, WriteStream stream)
-      throws ClusterException {
-    Revision before = step.before();
-    if (before == null) {
-      throw new ClusterException(stream.node() + " does not have " + step.position() + " yet");
-    }
-    return before;
   }
 
   private static void pauseOrThrow(ClusterException failed, int attempts)

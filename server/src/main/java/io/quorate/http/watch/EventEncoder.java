@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,20 +53,6 @@ public final class EventEncoder {
       };
 
   private EventEncoder() {}
-
-  /**
-   * The first comment of a stream.
-   *
-   * @param boundary the revision before the batch that {@code after} divides, or else {@code
-   *     after}; null if that is unknown
-   */
-  static byte[] opening(Revision after, @Nullable Revision boundary, boolean asEvent) {
-    String batch =
-        after.equals(boundary)
-            ? ""
-            : EventTexts.beforeBatchLine(Objects.toString(boundary, "unknown"));
-    return bytes(commentLines("watching after " + after, after, asEvent) + batch + "\n");
-  }
 
   /** Encodes a comment, which clients ignore, and the id to resume after. */
   static byte[] comment(String text, Revision reached, boolean asEvent) {

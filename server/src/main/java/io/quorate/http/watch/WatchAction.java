@@ -27,6 +27,7 @@ import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.WatchStart;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
@@ -39,6 +40,8 @@ public final class WatchAction implements Action {
   /** Disables nginx's buffering, even with compression on. */
   private static final AsciiString UNBUFFERED =
       Response.field(AsciiString.cached("x-accel-buffering"), "no");
+
+  private static final AsciiString BEFORE_BATCH = AsciiString.cached("before-batch");
 
   private final Replica replica;
   private final HttpOptions.Watching options;
@@ -132,14 +135,20 @@ public final class WatchAction implements Action {
               exchange.login(),
               () ->
                   begun.stream().end(ErrorCode.UNAUTHENTICATED, "the client's token was revoked"));
-      return events(
+      var parts =
           new WatchEvents(
-              begun,
+              begun.stream(),
+              begun.after(),
               request,
               exchange.loop(),
               permit,
               meter(request.subject(), exchange.client()),
-              unregister));
+              unregister);
+      if (request.after().isEmpty() || begun.after().equals(begun.boundary())) {
+        return events(parts);
+      }
+      String before = Objects.toString(begun.boundary(), "unknown");
+      return events(parts).with(Response.field(BEFORE_BATCH, before));
     }
     return start instanceof WatchStart.Gone lost
         ? gone(lost.oldest()).toResponse()

@@ -6,7 +6,6 @@ import io.quorate.core.data.Revision;
 import io.quorate.error.ErrorCode;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.WatchPart;
-import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.api.WatchStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,14 +44,14 @@ final class WatchEvents implements BodyParts {
    * @param onClose run when the watch is closed
    */
   WatchEvents(
-      WatchStart.Started start,
+      WatchStream stream,
+      Revision after,
       WatchRequest request,
       Executor loop,
       WatchLimiter.Permit permit,
       IntConsumer onEvents,
       Runnable onClose) {
-    Revision after = start.after();
-    this.stream = start.stream();
+    this.stream = stream;
     this.eventSource = request.eventSource();
     this.announced = after;
     this.loop = loop;
@@ -61,8 +60,8 @@ final class WatchEvents implements BodyParts {
     this.onClose = onClose;
     // A client that has named its start names it again when it reconnects.
     boolean asEvent = eventSource && request.after().isEmpty();
-    Revision boundary = request.after().isEmpty() ? after : start.boundary();
-    this.opening = Unpooled.wrappedBuffer(EventEncoder.opening(after, boundary, asEvent));
+    this.opening =
+        Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after, asEvent));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.memory.MemoryAccount;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -115,8 +116,8 @@ public final class EventTexts {
    * The line that names the revision before a batch. It differs between watches, so it is no part
    * of a shared text. {@code EventSource} ignores this field.
    */
-  public static String beforeBatchLine(String revision) {
-    return "before_batch: " + revision + "\n";
+  public static byte[] beforeBatchLine(Revision revision) {
+    return ("before_batch: " + revision + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   public long heldBytes() {

@@ -14,7 +14,6 @@ import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -241,9 +240,7 @@ final class Watch implements WatchStream {
   /** Says where the event's batch begins, if the reader cannot see that; otherwise empty. */
   private byte[] batchLine(Revision event) {
     Revision before = feed.beforeHiddenWrites(event, keys);
-    return before == null
-        ? NO_LINE
-        : EventTexts.beforeBatchLine(before.toString()).getBytes(StandardCharsets.UTF_8);
+    return before == null ? NO_LINE : EventTexts.beforeBatchLine(before);
   }
 
   private void sendEvents(List<byte[]> part, Revision reached) {
