@@ -137,8 +137,8 @@ public final class FlowControl<W> implements LeaderObserver {
         return false;
       }
       if (first.lane.takesTurns()
-          && (!awaitsOwnQuorum(first.request, first.lane, nowNanos)
-              || isHeldBack(first.request, first.lane, /* hasTurn= */ true, nowNanos))) {
+          && (!awaitsOwnQuorum(first.request, currentLane(first), nowNanos)
+              || isHeldBack(first.request, currentLane(first), /* hasTurn= */ true, nowNanos))) {
         return true;
       }
     }
@@ -146,6 +146,14 @@ public final class FlowControl<W> implements LeaderObserver {
 
   private WriteLane laneOf(WriteRequest request, boolean urgent) {
     return urgent ? WriteLane.LOCKS : pressure().laneOf(request);
+  }
+
+  /**
+   * The lane that a throttled write will be charged to. The default quorum may have changed while
+   * the write waited, and the allowance of its old lane would then never run out.
+   */
+  private WriteLane currentLane(Place<W> write) {
+    return laneOf(write.request, write.lane.isForLocks());
   }
 
   private boolean awaitsOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
@@ -220,9 +228,9 @@ public final class FlowControl<W> implements LeaderObserver {
         return first;
       }
       // A lane that waits only for further followers keeps no turn, or it would hold up the others.
-      if (isHeldBack(first.request, first.lane, hasTurn, nowNanos)) {
+      if (isHeldBack(first.request, currentLane(first), hasTurn, nowNanos)) {
         hasTurn = false;
-      } else if (!awaitsOwnQuorum(first.request, first.lane, nowNanos)) {
+      } else if (!awaitsOwnQuorum(first.request, currentLane(first), nowNanos)) {
         return first;
       }
     }
@@ -241,8 +249,8 @@ public final class FlowControl<W> implements LeaderObserver {
       }
       if (first.lane.hasSmallerQuorum()
           && !awaitsLeader.test(first.request)
-          && !isHeldBack(first.request, first.lane, /* hasTurn= */ false, nowNanos)
-          && !awaitsOwnQuorum(first.request, first.lane, nowNanos)) {
+          && !isHeldBack(first.request, currentLane(first), /* hasTurn= */ false, nowNanos)
+          && !awaitsOwnQuorum(first.request, currentLane(first), nowNanos)) {
         return first;
       }
     }

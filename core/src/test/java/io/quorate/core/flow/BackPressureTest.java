@@ -103,6 +103,18 @@ final class BackPressureTest {
   }
 
   @Test
+  void queuedWritesKeepThePaceWhenTheDefaultChanges() {
+    cluster.delayAppendsTo(1);
+    cluster.setDefaultQuorum(2);
+    long before = leader.lastVersion();
+    burst(50, 2, LARGE);
+    assertThat(leader.lastVersion() - before).isOne();
+    cluster.setDefaultQuorum(1);
+    cluster.run(TICK);
+    assertThat(leader.lastVersion() - before).isLessThan(5);
+  }
+
+  @Test
   void nothingWaitsIfTheDefaultIsZero() {
     cluster.setDefaultQuorum(0);
     slowBothLinks();
