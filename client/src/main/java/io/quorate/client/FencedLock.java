@@ -1,8 +1,10 @@
 package io.quorate.client;
 
 import io.quorate.client.call.ErrorCodes;
+import io.quorate.client.call.Failures;
 import io.quorate.client.call.Retries;
 import io.quorate.client.lock.Renewer;
+import io.quorate.client.lock.Turns;
 import io.quorate.client.lock.Validity;
 import io.quorate.client.thread.Warnings;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,12 @@ public final class FencedLock implements AutoCloseable {
   private final Validity validity;
   private final Releaser releaser;
   private final Warnings warnings;
+
+  /**
+   * Orders the writes that fence by the revision. Otherwise a thread that writes in a loop would
+   * outdate the revision of every other. Renewals and the release take no turn.
+   */
+  private final Turns renewingWrites = new Turns();
 
   /** Whether a late attempt to take the lock could create its key again after a loss. */
   private final boolean acquiredInDoubt;
@@ -95,18 +104,24 @@ public final class FencedLock implements AutoCloseable {
    * @throws LockLostException if the lock is no longer held
    */
   public WriteResult write(List<Operation> operations) {
-    boolean byValue = operations.stream().anyMatch(operation -> operation.item.isWrite());
+    if (operations.stream().anyMatch(operation -> operation.item.isWrite())) {
+      try {
+        return whileHeld(() -> calls.batchFencedByValue(operations, acquiredInDoubt));
+      } catch (RejectedException rejected) {
+        if (!rulesOutFenceByValue(rejected)) {
+          throw rejected;
+        }
+      }
+    }
+    return writeInTurn(operations);
+  }
+
+  /** Sends a batch whose first item is the fence, and again if only the revision was outdated. */
+  private WriteResult whileHeld(Supplier<WriteResult> batch) {
     Retries retries = new Retries(calls.timeout());
     while (isHeld()) {
       try {
-        return byValue
-            ? calls.batchFencedByValue(operations, acquiredInDoubt)
-            : writeAndRenew(operations);
-      } catch (RejectedException rejected) {
-        if (!byValue || !rulesOutFenceByValue(rejected)) {
-          throw rejected;
-        }
-        byValue = false;
+        return batch.get();
       } catch (ConditionFailedException failed) {
         if (failed.index() > 0) {
           throw new ConditionFailedException(
@@ -133,6 +148,25 @@ public final class FencedLock implements AutoCloseable {
     String code = rejected.code().orElse("");
     return code.equals(ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS)
         || code.equals(ErrorCodes.FEATURE_UNAVAILABLE);
+  }
+
+  private WriteResult writeInTurn(List<Operation> operations) {
+    long joinedNanos = System.nanoTime();
+    Turns.Turn turn = renewingWrites.join();
+    try {
+      turn.begun.join();
+      if (isHeld() && renewingWrites.stalledNanos(joinedNanos) > calls.timeout().toNanos()) {
+        throw Failures.waitedTooLong();
+      }
+      WriteResult result = whileHeld(() -> writeAndRenew(operations));
+      renewingWrites.onServed();
+      return result;
+    } catch (ConditionFailedException failed) {
+      renewingWrites.onServed();
+      throw failed;
+    } finally {
+      renewingWrites.leave(turn);
+    }
   }
 
   /**

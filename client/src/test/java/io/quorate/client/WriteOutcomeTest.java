@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +183,27 @@ final class WriteOutcomeTest extends AgainstFakeNode {
     loseResponseAndLock();
     assertThatThrownBy(() -> lock.write(Operation.delete("k")))
         .isInstanceOf(UnknownOutcomeException.class);
+  }
+
+  @Test
+  void fencedWritesThatCheckTheRevisionDoNotOutdateEachOther() throws InterruptedException {
+    int threads = 16;
+    for (int version = 1; version <= 1 + threads; version++) {
+      node.then(200, "{'epoch':1,'version':" + version + ",'acks':1,'required':1}");
+    }
+    FencedLock lock = client.lock("name", Duration.ofHours(1));
+    Callable<WriteResult> write = () -> lock.write(Operation.check("k").ifAbsent());
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
+    try {
+      assertThat(pool.invokeAll(Collections.nCopies(threads, write))).hasSize(threads);
+    } finally {
+      pool.shutdown();
+    }
+    assertThat(node.requests())
+        .filteredOn(request -> request.target().startsWith("/v1/batch"))
+        .extracting(FakeNode.Received::body)
+        .hasSize(threads)
+        .doesNotHaveDuplicates();
   }
 
   private void loseResponseAndLock() {
