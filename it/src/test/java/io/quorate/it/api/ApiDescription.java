@@ -67,12 +67,16 @@ final class ApiDescription {
     this.responses = ResponseValidator.create(vertx, contract);
   }
 
-  /** Throws {@link CompletionException} if OpenAPI's own schema rejects the description. */
+  /**
+   * Allows only the fields and values that the description names, although its schemas are open for
+   * those of later releases. Throws {@link CompletionException} if OpenAPI's own schema rejects the
+   * description.
+   */
   static ApiDescription of(Vertx vertx, String yaml) {
     try {
-      Path file = Files.createTempFile("openapi", ".yaml");
+      Path file = Files.createTempFile("openapi", ".json");
       try {
-        Files.writeString(file, yaml);
+        Files.writeString(file, SchemaTree.parse(yaml).closed().toString());
         OpenAPIContract contract =
             await(
                 OpenAPIContract.builder(vertx)

@@ -363,6 +363,15 @@ final class OpenApiIT {
                 yaml.indexOf("operationId: getKey"), yaml.indexOf("operationId: headKey")))
         .as("the client would take JSON for the bytes of the value")
         .containsSubsequence("application/json:", "application/octet-stream:");
+    assertThat(SchemaTree.parse(yaml).closedResponseSchemas())
+        .as("the client would refuse a field or a value of a later release")
+        .isEmpty();
+    assertThat(SchemaTree.parse(yaml.replace("x-extensible-", "")).closedResponseSchemas())
+        .contains("#/components/schemas/Status/properties/role");
+    assertThat(
+            SchemaTree.parse(yaml.replace("additionalProperties: true", ""))
+                .closedResponseSchemas())
+        .contains("#/components/schemas/Problem", "#/components/schemas/NotApplied");
   }
 
   @Test
@@ -395,14 +404,12 @@ final class OpenApiIT {
         right,
         "'400': {$ref: '#/components/responses/NotApplied'}",
         "");
-    assertFound(
-        "applied",
-        refused,
-        right,
-        "type: string, const: not_applied",
-        "type: string, const: applied");
+    assertFound("applied", refused, right, "enum: [not_applied]", "enum: [applied]");
     assertFound("held_back", status, right, "        - held_back_by", "        - held_back");
     assertFound("role", status, right, "enum: [leader, follower]", "enum: [follower]");
+    assertFound("may_lose", status, right, "may_lose: {type: string}", "");
+    assertFound(
+        "code", refused, right, "        code:\n          $ref", "        cause:\n          $ref");
     assertFound("X-Tag", put, right, "ETag: {$ref", "X-Tag: {$ref");
     assertFound("X-Content-Type-Options", get, right, "enum: [nosniff]", "enum: [sniff]");
     assertFound(
@@ -414,7 +421,7 @@ final class OpenApiIT {
         "name: w\n      in: query\n",
         "name: quorum\n      in: query\n      required: true\n");
     assertFound("parameter w", put, right, "[0-9]+|majority|all", "[1-9]|majority|all");
-    for (String broken : List.of("replies:\n", "[]\n")) {
+    for (String broken : List.of("replies:\n", "tags:\n")) {
       assertThatThrownBy(() -> ApiDescription.of(VERTX, right.replace("responses:\n", broken)))
           .as(broken)
           .isInstanceOf(CompletionException.class);
