@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.command.CommandRunner;
 import io.quorate.command.Terminal;
@@ -32,35 +33,63 @@ final class WatchCommandTest {
 
       """;
 
-  private final AtomicBoolean revoked = new AtomicBoolean();
+  private final AtomicBoolean opened = new AtomicBoolean();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @Test
   @Timeout(120)
   void endsWhenTheTokenInItsFileIsRevoked(@TempDir Path folder) throws IOException {
     String token = Files.writeString(folder.resolve("token"), "secret").toString();
+
+    assertThat(watch(WatchCommandTest::refuse, "--token-file", token)).isNotZero();
+    assertThat(out.toString(UTF_8)).contains("1.2\tput\tk\tv", "revoked");
+  }
+
+  @Test
+  @Timeout(120)
+  void saysThatItHasLostItsClusterAndKeepsTrying() throws IOException {
+    HttpHandler downUntilReported =
+        exchange -> {
+          if (out.toString(UTF_8).contains("lost its cluster")) {
+            refuse(exchange);
+          } else {
+            send(exchange, 503, "application/problem+json", "{'status':503,'detail':'removed'}");
+          }
+        };
+
+    assertThat(watch(downUntilReported, "--timeout", "3s")).isNotZero();
+    assertThat(out.toString(UTF_8))
+        .containsOnlyOnce("lost its cluster")
+        .containsSubsequence("1.2\tput\tk\tv", "lost its cluster", "revoked");
+  }
+
+  /** Runs the command against a node that serves one stream, and passes on later watches. */
+  private int watch(HttpHandler later, String option, String value) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext("/", this::serve);
+    node.createContext("/", exchange -> serve(exchange, later));
     node.start();
-    var out = new ByteArrayOutputStream();
     var variables = Map.of("QUORATE_URL", "http://127.0.0.1:" + node.getAddress().getPort());
     var terminal = new Terminal(System.in, out, new PrintStream(out, true, UTF_8), variables);
     try {
-      assertThat(CommandRunner.run("help", terminal, "watch", "--token-file", token)).isNotZero();
-      assertThat(out.toString(UTF_8)).contains("1.2\tput\tk\tv", "revoked");
+      return CommandRunner.run("help", terminal, "watch", option, value);
     } finally {
       node.stop(0);
     }
   }
 
-  private void serve(HttpExchange exchange) throws IOException {
+  private void serve(HttpExchange exchange, HttpHandler later) throws IOException {
     if (exchange.getRequestURI().getPath().equals("/v1/status")) {
       send(exchange, 200, "application/json", "{'role':'leader','incarnation':'1'}");
-    } else if (revoked.getAndSet(true)) {
-      send(exchange, 401, "application/problem+json", "{'status':401,'detail':'revoked'}");
+    } else if (opened.getAndSet(true)) {
+      later.handle(exchange);
     } else {
       send(exchange, 200, "text/event-stream", EVENTS);
     }
+  }
+
+  private static void refuse(HttpExchange exchange) throws IOException {
+    send(exchange, 401, "application/problem+json", "{'status':401,'detail':'revoked'}");
   }
 
   private static void send(HttpExchange exchange, int status, String type, String body)
