@@ -192,11 +192,22 @@ final class ApiDescription {
     if (example == null) {
       return Optional.empty();
     }
+    removeAnnotations(example);
     OutputUnit found =
         contract.getSchemaRepository().validator(content.getSchema()).validate(example);
     return Boolean.TRUE.equals(found.getValid())
         ? Optional.empty()
         : Optional.of(": " + Json.encode(example) + ": " + found.toJson());
+  }
+
+  /** The validator adds fields that begin with two underscores, which a closed schema refuses. */
+  private static void removeAnnotations(Object example) {
+    if (example instanceof JsonObject object) {
+      object.getMap().keySet().removeIf(name -> name.startsWith("__"));
+      object.forEach(field -> removeAnnotations(field.getValue()));
+    } else if (example instanceof JsonArray array) {
+      array.forEach(ApiDescription::removeAnnotations);
+    }
   }
 
   /** Skips names that begin with an underscore, because the validator adds them. */

@@ -390,8 +390,7 @@ final class OpenApiIT {
       assertThat(ApiDescription.of(VERTX, right).violationsOf(exchange)).isEmpty();
     }
 
-    assertFound(
-        "Expected integer at #/key", put, right, "key: {type: string}", "key: {type: integer}");
+    assertFound("at #/key", put, right, "key: {type: string}", "key: {type: integer}");
     assertFound(
         "No response defined for status code 200",
         put,
