@@ -140,9 +140,10 @@ public final class Watches {
   }
 
   private WatchStart beginNow(
-      Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
+      Revision requested, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
-    if (!feed.reachesBackTo(after) || isLost(after)) {
+    Revision after = inTermsOfHistory(requested);
+    if (!feed.reachesBackTo(after) || isLost(requested)) {
       return new WatchStart.Gone(feed.oldest());
     }
     texts = shared;
@@ -154,6 +155,24 @@ public final class Watches {
       watch.end(ErrorCode.REMOVED, REMOVED);
     }
     return new WatchStart.Started(watch, after, feed.batchBoundary(after));
+  }
+
+  /**
+   * The history of a node that has joined a quiet cluster begins with an older revision's state,
+   * under the name of a later epoch. The lineage must have that revision: if a failover has lost
+   * it, another write has its version, and the watch would miss that write.
+   */
+  private Revision inTermsOfHistory(Revision after) {
+    Revision beginning = core.state().history().beginning();
+    boolean isSameState =
+        after.version() == beginning.version()
+            && after.epoch() < beginning.epoch()
+            && core.state().epochState().ancestors().stream()
+                .anyMatch(
+                    each ->
+                        each.leadership().epoch() == after.epoch()
+                            && each.through() >= after.version());
+    return isSameState ? beginning : after;
   }
 
   /** Whether this revision is known to be lost in a restore. */
