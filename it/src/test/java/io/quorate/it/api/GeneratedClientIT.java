@@ -61,7 +61,7 @@ final class GeneratedClientIT {
           .containsSubsequence(
               "value text",
               "new field true",
-              "skipped later_not_a_number",
+              "skipped later_skipped",
               "role later_leader",
               "error later_no_such_key")
           .anyMatch(line -> line.startsWith("follower later_"));
