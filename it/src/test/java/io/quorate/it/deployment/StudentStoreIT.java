@@ -124,7 +124,8 @@ final class StudentStoreIT {
         .satisfiesExactly(
             row -> assertThat(row).matches("ann" + CORRECT),
             row -> assertThat(row).startsWith("bob,fail,").contains("accepts_writes"),
-            row -> assertThat(row).startsWith("cyd,none,").contains("does not build", "forgotten.txt"),
+            row ->
+                assertThat(row).startsWith("cyd,none,").contains("does not build", "forgotten.txt"),
             row -> assertThat(row).matches("dan" + CORRECT));
     assertThat(report("ann")).contains("raises it to 0-300 ms");
     assertThat(report("cyd")).contains("forgotten.txt");
