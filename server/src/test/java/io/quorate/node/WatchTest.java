@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The feed of confirmed writes over real sockets, from nodes without disks. */
+/** The feed of confirmed writes over real sockets. */
 @Tag("slow")
 final class WatchTest {
 
@@ -230,6 +232,31 @@ final class WatchTest {
       for (; version <= 100; version++) {
         assertThat(revision(watch.next())).isEqualTo("1." + version);
       }
+    }
+  }
+
+  @Test
+  void quietWatchResumesOnANodeThatHasJoinedSince(@TempDir Path disks) throws Exception {
+    nodes.set("SEGMENT_BYTES", "4194304").set("FAILOVER", "manual");
+    String added = nodes.start("ROLE", "follower", "DATA_DIR", disks.resolve("a").toString()).url();
+    String first = nodes.start("ROLE", "follower", "DATA_DIR", disks.resolve("b").toString()).url();
+    String leader = startLeader("FOLLOWER_URLS", first, "DATA_DIR", disks.resolve("c").toString());
+    put(leader, "missed", "v");
+    put(leader, "seen", "v");
+    assertThat(nodes.send("POST", leader + "/v1/members?add=" + added, "").statusCode())
+        .isEqualTo(200);
+    put(leader, "next", "v");
+    await().until(() -> nodes.get(added + "/v1/kv/next?consistency=local").statusCode() == 200);
+    await().until(() -> nodes.get(added + "/readyz").statusCode() == 200);
+
+    try (EventStream resumed = new EventStream(added, "/v1/watch?after=1.2");
+        EventStream behind = new EventStream(added, "/v1/watch?after=1.1");
+        EventStream notInherited = new EventStream(added, "/v1/watch?after=0.2")) {
+      assertThat(resumed.head().get(0)).isEqualTo("HTTP/1.1 200 OK");
+      assertThat(resumed.next()).isEqualTo(comment("watching after 1.2", "1.2"));
+      assertThat(resumed.next()).anyMatch(line -> line.contains("\"key\":\"next\""));
+      assertThat(behind.head().get(0)).isEqualTo("HTTP/1.1 410 Gone");
+      assertThat(notInherited.head().get(0)).isEqualTo("HTTP/1.1 410 Gone");
     }
   }
 

@@ -154,25 +154,41 @@ public final class Watches {
     } else if (core.view().removed()) {
       watch.end(ErrorCode.REMOVED, REMOVED);
     }
-    return new WatchStart.Started(watch, after, feed.batchBoundary(after));
+    // A client takes a later start than it has requested for a gap.
+    return new WatchStart.Started(watch, requested, feed.batchBoundary(requested));
   }
 
   /**
    * The history of a node that has joined a quiet cluster begins with an older revision's state,
-   * under the name of a later epoch. The lineage must have that revision: if a failover has lost
-   * it, another write has its version, and the watch would miss that write.
+   * under the name of a later epoch.
    */
   private Revision inTermsOfHistory(Revision after) {
     Revision beginning = core.state().history().beginning();
     boolean isSameState =
         after.version() == beginning.version()
             && after.epoch() < beginning.epoch()
-            && core.state().epochState().ancestors().stream()
-                .anyMatch(
-                    each ->
-                        each.leadership().epoch() == after.epoch()
-                            && each.through() >= after.version());
+            && isInherited(after)
+            && hasSeenLeaderServe(beginning.epoch());
     return isSameState ? beginning : after;
+  }
+
+  /** If a failover has lost the revision, another write has its version. A watch would miss it. */
+  private boolean isInherited(Revision revision) {
+    return core.state().epochState().ancestors().stream()
+        .filter(ancestor -> !ancestor.leadership().isAbandoned())
+        .filter(ancestor -> ancestor.leadership().epoch() == revision.epoch())
+        .anyMatch(ancestor -> ancestor.through() >= revision.version());
+  }
+
+  /**
+   * Whether a leader has served in this epoch or a later one. Until then, the next election may
+   * still confirm more writes of an earlier epoch. A watch that has moved to this one would miss
+   * them.
+   */
+  private boolean hasSeenLeaderServe(long epoch) {
+    Revision current = core.newWritesAfter(System.nanoTime());
+    Revision start = current != null ? current : lastKnownStart;
+    return start != null && start.epoch() >= epoch;
   }
 
   /** Whether this revision is known to be lost in a restore. */
