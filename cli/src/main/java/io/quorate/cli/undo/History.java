@@ -78,8 +78,11 @@ final class History {
   /** The revision of each key whose last row has a value. */
   private final Map<Key, Revision> present = new HashMap<>();
 
-  /** What the next write would replace, for each key with a row in the current run. */
+  /** What the next write of each key would replace, unless that is {@link #defaultState}. */
   private final Map<Key, Replaced> states = new HashMap<>();
+
+  /** A run with a base knows all keys, so its deleted keys take no memory, however many. */
+  private Replaced defaultState = Replaced.UNKNOWN;
 
   private final long nowMillis = System.currentTimeMillis();
 
@@ -120,6 +123,7 @@ final class History {
     Revision first = run.firstComplete();
     Revision after = run.start();
     states.clear();
+    defaultState = first == null ? Replaced.UNKNOWN : Replaced.ABSENT;
     if (first != null) {
       PastState base = PastState.loadFirst(run, first, keys, progress);
       reportOlder(base, after, recorded == null ? null : recorded.files().get(0).header().mark());
@@ -164,11 +168,11 @@ final class History {
         through,
         (write, beforeBatch) -> {
           Revision before = isKnown(beforeBatch, run) ? beforeBatch : null;
-          Replaced unseen = run.firstComplete() == null ? Replaced.UNKNOWN : Replaced.ABSENT;
           List<Row> rows = new ArrayList<>();
           for (Mutation mutation : write) {
             if (keys.contains(mutation.key())) {
-              rows.add(toRow(mutation, marks, before, states.getOrDefault(mutation.key(), unseen)));
+              Replaced replaced = states.getOrDefault(mutation.key(), defaultState);
+              rows.add(toRow(mutation, marks, before, replaced));
             }
           }
           if (!rows.isEmpty()) {
@@ -222,9 +226,13 @@ final class History {
   }
 
   private void remember(Mutation write) {
-    states.put(
-        write.key(),
-        write.isDelete() ? Replaced.ABSENT : Replaced.of(write.attributes(), nowMillis));
+    Replaced state =
+        write.isDelete() ? Replaced.ABSENT : Replaced.of(write.attributes(), nowMillis);
+    if (state == defaultState) {
+      states.remove(write.key());
+    } else {
+      states.put(write.key(), state);
+    }
   }
 
   private String summary(Timeline timeline) {
