@@ -36,7 +36,8 @@ public final class AllowedOrigins {
   private static final AsciiString EXPOSED =
       Response.field(
           HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS,
-          "etag, location, retry-after, allow, idempotency-replayed, " + IgnoredParameters.NAME);
+          "etag, location, retry-after, allow, idempotency-replayed, before-batch, "
+              + IgnoredParameters.NAME);
 
   private static final AsciiString ANY =
       Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, "*").concat(EXPOSED);

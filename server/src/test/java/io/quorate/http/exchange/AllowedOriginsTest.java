@@ -46,7 +46,7 @@ final class AllowedOriginsTest {
     assertThat(allowed(written)).isEqualTo("http://page:3000");
     assertThat(written.header("Access-Control-Allow-Credentials")).isEqualTo("true");
     assertThat(written.header("Access-Control-Expose-Headers"))
-        .contains("etag", "location", "retry-after", "ignored-parameters");
+        .contains("etag", "location", "retry-after", "before-batch", "ignored-parameters");
     assertThat(wire.call("GET", "/livez").header("Vary")).isEqualTo("origin");
   }
 
