@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the node's name
  * @param clientUrl the configured or derived URL for clients, without a slash at the end
- * @param isGuessed whether both URLs have the machine's host name, because no variable names one
+ * @param isGuessed whether both URLs have a host's or container's name, for lack of a setting
  * @param nodeUrl where other nodes reach it
  * @param clusterUrls the nodes of a new cluster, as configured; empty if there is no such list
  * @param transport {@code epoll}, {@code io_uring} or {@code nio}

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param listening the URL of the bound address
  * @param forNodes where other nodes reach this node
  * @param forClients where clients are redirected to; may be a proxy
- * @param isGuessed whether both URLs have the machine's host name, because no variable names one
+ * @param isGuessed whether both URLs have a host's or container's name, for lack of a setting
  */
 record Addresses(
     String id, String listening, String forNodes, String forClients, boolean isGuessed) {
@@ -40,7 +40,7 @@ record Addresses(
             .orElse(scheme + id);
     String forClients = config.advertiseUrl().map(HttpUrl::toString).orElse(forNodes);
     boolean isGuessed =
-        config.nodeId().isEmpty()
+        (config.nodeId().isEmpty() || config.hasGuessedId())
             && config.nodeUrl().isEmpty()
             && config.advertiseUrl().isEmpty()
             && isWildcard(config.bindAddress().host());

@@ -30,6 +30,14 @@ final class AdvertisedUrlTest {
   }
 
   @Test
+  void containerNameGivesWayToTheAddressUnderWhichTheNodeWasAdded() throws Exception {
+    Identity identity = identity(Map.of("NODE_ID", "shop-node-1:80", "QUORATE_GUESSED_ID", "true"));
+    assertThat(identity.id()).isEqualTo("shop-node-1:80");
+    assertThat(identity.advertiseUrl(memberAt("http://10.0.0.7:8080")))
+        .isEqualTo("http://10.0.0.7:8080");
+  }
+
+  @Test
   void hostNameStaysOutsideAClusterAndInPlaceOfLoopback() throws Exception {
     Identity identity = identity(Map.of());
     assertThat(identity.advertiseUrl(null)).isEqualTo(identity.nodeUrl());

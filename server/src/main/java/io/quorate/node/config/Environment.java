@@ -36,6 +36,11 @@ public final class Environment {
         .filter(value -> !value.isEmpty());
   }
 
+  /** Whether NODE_ID comes from the image's entry point, and not from the operator. */
+  boolean hasGuessedId() {
+    return values.containsKey("QUORATE_GUESSED_ID");
+  }
+
   /** A file or a directory. */
   Optional<Path> path(Variable variable) throws InvalidVariableException {
     Optional<String> given = get(variable);

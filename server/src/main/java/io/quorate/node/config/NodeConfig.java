@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * The configuration of a node.
  *
  * @param nodeId empty: host and port
+ * @param hasGuessedId whether the image has derived {@code nodeId} from its container's name
  * @param zone empty: none
  * @param nodeUrl where other nodes reach this node; empty: derived from the node's id
  * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
@@ -55,6 +56,7 @@ public record NodeConfig(
     BindAddress bindAddress,
     int port,
     Optional<String> nodeId,
+    boolean hasGuessedId,
     String zone,
     Optional<HttpUrl> nodeUrl,
     Optional<HttpUrl> advertiseUrl,
@@ -145,6 +147,7 @@ public record NodeConfig(
         BindAddress.read(environment, peers),
         port,
         nodeId,
+        environment.hasGuessedId(),
         zone(environment, Variable.ZONE),
         environment.nodeUrl(Variable.NODE_URL),
         environment.clientUrl(Variable.ADVERTISE_URL),
