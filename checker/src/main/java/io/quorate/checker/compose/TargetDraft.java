@@ -222,7 +222,11 @@ public final class TargetDraft {
   }
 
   private List<String> recreate(List<String> arguments) {
-    List<String> words = new ArrayList<>(List.of("up", "-d", "--force-recreate", "--timeout", "1"));
+    // As a container's first process, Python or Node ignores SIGTERM, and uses up any timeout. A
+    // copy has no data that is worth the wait.
+    String timeout = inPlace ? "1" : "0";
+    List<String> words =
+        new ArrayList<>(List.of("up", "-d", "--force-recreate", "--timeout", timeout));
     words.addAll(arguments);
     return compose(words);
   }

@@ -9,6 +9,7 @@ import io.quorate.checker.verdict.Snapshot;
 import io.quorate.loadgen.client.Response;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,9 @@ final class Auditor {
 
   /** For a race's timeline, the nodes are read this often within the longest delay. */
   private static final int READS_PER_DELAY = 8;
+
+  /** After a lone write, a late follower is read this often within the longest delay. */
+  private static final int POLLS_PER_DELAY = 30;
 
   private static final Duration MIN_READ_GAP = Duration.ofMillis(10);
 
@@ -141,7 +145,11 @@ final class Auditor {
         }
       }
     }
-    client.pause(having == file.topology().followers() ? Duration.ZERO : delivered.remaining());
+    if (having + lacking.size() == file.topology().followers()) {
+      awaitDelivery(key, value, lacking, delivered);
+    } else {
+      client.pause(delivered.remaining());
+    }
     boolean confirmed = record(key, value, write, log, false);
     unansweredInARow = write.arrived() ? 0 : unansweredInARow + 1;
     if (unansweredInARow == MAX_UNANSWERED) {
@@ -163,6 +171,21 @@ final class Auditor {
                 lacking,
                 TargetException.printable(write.describe())))
         : Optional.empty();
+  }
+
+  /** Waits until these followers have a write, so that the next one finds the store idle. */
+  private void awaitDelivery(String key, String value, List<String> lacking, Deadline delivered)
+      throws TargetException {
+    Duration gap =
+        Collections.max(List.of(MIN_READ_GAP, file.longestDelay().dividedBy(POLLS_PER_DELAY)));
+    for (StoreNode follower : store.followers()) {
+      while (lacking.contains(follower.name())
+          && !delivered.hasPassed()
+          && !follower.read(List.of(key)).orElse(Map.of()).containsValue(value)) {
+        client.pause(Collections.min(List.of(gap, delivered.remaining())));
+      }
+    }
+    client.pause(Duration.ZERO);
   }
 
   /** Records a write's outcome, and returns whether it was confirmed. */
@@ -200,10 +223,15 @@ final class Auditor {
       client.pause(gap);
       settler.read(store.nodes(), List.of(key), log);
     }
+    long endNanos = Long.MIN_VALUE;
     for (int racer = 1; racer <= RACERS; racer++) {
-      record(key, TextValues.label(racer), client.await(writes.get(racer - 1)), log, false);
+      Response write = client.await(writes.get(racer - 1));
+      record(key, TextValues.label(racer), write, log, false);
+      endNanos = Math.max(endNanos, write.arrived() ? write.arrivedNanos() : System.nanoTime());
     }
-    compare(AgreementCheck.Writes.RACING, log);
+    // The last delay has begun before the last response, which may have come during the reads.
+    compare(
+        AgreementCheck.Writes.RACING, log, new Deadline(endNanos + file.longestDelay().toNanos()));
   }
 
   /** Several clients each overwrite a key of their own, without a pause between the writes. */
@@ -242,12 +270,13 @@ final class Auditor {
    * @return the keys whose last write the leader has lost
    */
   List<String> compare(AgreementCheck.Writes writes, KeyLog log) throws TargetException {
-    Snapshot settled =
-        settler.await(
-            store.nodes(),
-            log,
-            Deadline.after(
-                writes == AgreementCheck.Writes.LONE ? Duration.ZERO : file.longestDelay()));
+    Duration underWay = writes == AgreementCheck.Writes.LONE ? Duration.ZERO : file.longestDelay();
+    return compare(writes, log, Deadline.after(underWay));
+  }
+
+  private List<String> compare(AgreementCheck.Writes writes, KeyLog log, Deadline delivered)
+      throws TargetException {
+    Snapshot settled = settler.await(store.nodes(), log, delivered);
     if (settled == null || settled.nodes().size() < store.nodes().size() || anyUnanswered) {
       checkAlive();
     }

@@ -52,7 +52,7 @@ final class CorrectionsTest {
   @Test
   void leaderRestartsAloneUnlessAFollowerHasTheQuorumToo() throws Exception {
     assertThat(String.join(" ", draft("quorum.command = N={w+1} up").leaderCommand()))
-        .isEqualTo("QUORATE_W={w+1} compose up -d --force-recreate --timeout 1 --no-deps leader");
+        .isEqualTo("QUORATE_W={w+1} compose up -d --force-recreate --timeout 0 --no-deps leader");
     Files.writeString(
         directory.resolve("compose.override.yml"),
         "services: {follower1: {environment: {WRITE_QUORUM: 2}}}");
