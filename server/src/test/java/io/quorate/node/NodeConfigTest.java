@@ -229,7 +229,7 @@ class NodeConfigTest {
     Addresses addresses = Addresses.of(leader("BIND_ADDRESS", any), 8080);
     String url = "http://" + InetAddress.getLocalHost().getHostName() + ":8080";
     assertThat(addresses)
-        .isEqualTo(new Addresses(url.substring(7), url, url, url, /* isGuessed= */ false));
+        .isEqualTo(new Addresses(url.substring(7), url, url, url, /* isGuessed= */ true));
   }
 
   @ParameterizedTest
