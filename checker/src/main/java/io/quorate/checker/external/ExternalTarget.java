@@ -87,7 +87,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
         ? 0
         : file.restartSeconds()
             + file.outage.toSeconds()
-            + Math.max(file.settle.toSeconds(), 2.0 * stops);
+            + Math.max(file.settle.toSeconds(), 2L * stops);
   }
 
   /**

@@ -65,6 +65,8 @@ public final class FollowerHealth {
   }
 
   /**
+   * Judges the follower by its latest measurement.
+   *
    * @param probing whether the leader has no working link to the follower
    * @param entered whether the follower has entered the leader's epoch
    */

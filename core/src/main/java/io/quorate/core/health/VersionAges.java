@@ -13,6 +13,8 @@ public final class VersionAges {
   private long oldThrough;
 
   /**
+   * Ages the versions.
+   *
    * @param ageNanos when the versions that were assigned since the last tick become old
    */
   public void tick(long lastVersion, long ageNanos, long nowNanos) {

@@ -74,6 +74,8 @@ public final class Replicator {
   private boolean membershipWasCommitted;
 
   /**
+   * Creates the replicator of one leadership.
+   *
    * @param roundTrips is told the nanoseconds that each heartbeat has taken
    */
   public Replicator(

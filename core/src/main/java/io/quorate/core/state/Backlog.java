@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The newest mutations, kept for lagging followers and bounded in bytes. The newest write is always
- * kept complete, however large it is, so followers that are caught up need nothing else. An older
- * batch may have lost its first mutations. No reader mistakes the remainder for a complete write:
- * followers, snapshots and watches read in version order, so a reader that needs the lost mutations
- * requests a version before the backlog's first, and finds it gone. The remainder still serves
- * readers that already have the lost mutations.
+ * kept complete, however large it is, so followers that are caught up need nothing else. A batch is
+ * dropped as a whole, but an older list may have lost its first items. No reader mistakes the
+ * remainder for a complete write: followers, snapshots and watches read in version order, so a
+ * reader that needs the lost mutations requests a version before the backlog's first, and finds it
+ * gone. The remainder still serves readers that already have the lost mutations.
  *
  * <p>The mutations are encoded back to back in chunks, so that a million of them are few objects.
  * Ring buffers indexed by version locate each one. A full chunk is reused once no slot points to

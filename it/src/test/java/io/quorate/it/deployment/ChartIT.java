@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,8 +118,9 @@ final class ChartIT {
   })
   void hookRefusesAnEarlierImageWhateverItsTag(String version, int status) {
     String script =
-        render("quorate", "image.tag=latest")
-            .get("Job/quorate-shrink/spec/template/spec/containers/tool/command/2")
+        Objects.requireNonNull(
+                render("quorate", "image.tag=latest")
+                    .get("Job/quorate-shrink/spec/template/spec/containers/tool/command/2"))
             .replace("$$", "$");
     // The functions stand in for the image, and for a cluster that has no pods.
     String standIns = "quorate() { " + version + "; }; timeout() { false; }; getent() { false; }\n";
