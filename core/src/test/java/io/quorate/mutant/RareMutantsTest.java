@@ -509,6 +509,18 @@ final class RareMutantsTest {
               "bytes = 0; lateUntilNanos =",
               "lateUntilNanos ="),
           Mutant.of(
+              "overload: a full link that is free for a moment gets a burst",
+              "flow.IdleLinkTest#fullLinkThatIsFreeForAMomentGetsNoBurst",
+              "BandwidthEstimate.java",
+              "nowNanos < fullUntilNanos",
+              "false"),
+          Mutant.of(
+              "overload: a smaller quorum floods its links while the default quorum is lost",
+              "flow.BackPressureTest#smallerQuorumKeepsThePaceOfItsOwnFollowersWhileTheDefaultIsLost",
+              "BackPressure.java",
+              "if (!lane.hasOtherQuorum())",
+              "if (lane.kind() != WriteLane.Kind.LARGER_QUORUM)"),
+          Mutant.of(
               "overload: one lane takes all turns",
               "flow.ThrottledWritesTest#lanesGetEqualBytesAndSaveUpNoTurns",
               "ThrottledWrites.java",

@@ -132,6 +132,18 @@ final class BackPressureTest {
   }
 
   @Test
+  void smallerQuorumKeepsThePaceOfItsOwnFollowersWhileTheDefaultIsLost() {
+    cluster.setDefaultQuorum(2);
+    cluster.kill(1);
+    cluster.run(2 * LINK_TIMEOUT_NANOS);
+    cluster.delayAppendsTo(0);
+    List<RecordingWaiter> burst = burst(20, 1, LARGE);
+    assertThat(cluster.delayedAppendsTo(0)).isOne();
+    cluster.resumeAppendsTo(0);
+    assertThat(confirmed(burst)).isEqualTo(20);
+  }
+
+  @Test
   void nothingWaitsForAFollowerThatMakesNoProgress() {
     cluster.setDefaultQuorum(2);
     cluster.delayAppendsTo(1);

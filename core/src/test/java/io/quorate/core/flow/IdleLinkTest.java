@@ -111,6 +111,17 @@ final class IdleLinkTest {
   }
 
   @Test
+  void fullLinkThatIsFreeForAMomentGetsNoBurst() {
+    burst(30, 1);
+    cluster.run(LINK_TIMEOUT_NANOS);
+    cluster.deliverOldestAppendTo(0);
+    cluster.run(ROUND_TRIP_NANOS / 2);
+    cluster.deliverOldestAppendTo(0);
+    cluster.run(ROUND_TRIP_NANOS / 2);
+    assertThat(cluster.delayedAppendsTo(0)).isOne();
+  }
+
+  @Test
   void newSessionHasProvenNothing() {
     prove(10);
     cluster.failLinkTo(0);

@@ -78,18 +78,6 @@ public final class OverloadMutants {
             "(window.periodNanos + link.gapNanos)",
             "Math.max(window.periodNanos, link.gapNanos)"),
         Mutant.of(
-            "overload: a full link that is free for a moment gets a burst",
-            Invariant.LOAD_KEEPS_LOCK,
-            "BandwidthEstimate.java",
-            "nowNanos < fullUntilNanos",
-            "false"),
-        Mutant.of(
-            "overload: a smaller quorum floods its links while the default quorum is lost",
-            Invariant.LOAD_IS_SERVED,
-            "BackPressure.java",
-            "if (!lane.hasOtherQuorum())",
-            "if (lane.kind() != WriteLane.Kind.LARGER_QUORUM)"),
-        Mutant.of(
             "overload: writes that a heartbeat reports earn no share",
             Invariant.LOAD_IS_SERVED,
             "CatchUp.java",
