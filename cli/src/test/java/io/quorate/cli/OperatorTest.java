@@ -142,7 +142,7 @@ final class OperatorTest {
   @Tag("slow")
   void slowOrMisconfiguredFollowerIsReported() throws Exception {
     start(1);
-    awaitProblem(1, 1, Kind.NO_LEADER);
+    awaitProblem(1, 1, Kind.NO_LEADER, "restart this node with ROLE=leader");
     // Nothing listens at the leader's NODE_URL.
     start(
         0, "ROLE=leader", "FOLLOWER_URLS=" + url(1), "NODE_URL=" + url(2), "MAX_WAITING_WRITES=1");
@@ -268,11 +268,15 @@ final class OperatorTest {
 
   /** Waits until status, given one node's URL, and the metrics of the affected node report this. */
   private void awaitProblem(int given, int affected, Kind kind) {
+    awaitProblem(given, affected, kind, kind.remedy());
+  }
+
+  private void awaitProblem(int given, int affected, Kind kind, String remedy) {
     eventually(
         () -> {
           Run check = run("", "status", "--check", "--url", url(given));
           assertThat(check.out())
-              .contains(kind.label() + " on 127.0.0.1:" + ports.get(affected), kind.remedy());
+              .contains(kind.label() + " on 127.0.0.1:" + ports.get(affected), remedy);
           boolean warning = check.out().contains("warning: " + kind.label());
           assertThat(warning).isEqualTo(WARNINGS.contains(kind));
           assertThat(warning ? run("", "status", "--strict", "--url", url(given)) : check)
