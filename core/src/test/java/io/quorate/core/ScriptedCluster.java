@@ -43,6 +43,9 @@ public final class ScriptedCluster extends NoOpOutbox {
   /** The connection of the next writes; 0 gives each its own. */
   public int connection;
 
+  /** Whether replies to appends are lost, so that only heartbeats report what has arrived. */
+  public boolean losesAppendReplies;
+
   private final List<Node> followers = new ArrayList<>();
   private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
 
@@ -222,7 +225,9 @@ public final class ScriptedCluster extends NoOpOutbox {
     Runnable delivery =
         () -> {
           Reply reply = Cores.send(followers.get(peer), append, nowNanos);
-          leader.peers().onAppendReply(peer, reply, nowNanos);
+          if (!losesAppendReplies) {
+            leader.peers().onAppendReply(peer, reply, nowNanos);
+          }
         };
     List<Runnable> late = delayed.get(peer);
     if (late != null) {

@@ -521,6 +521,12 @@ final class RareMutantsTest {
               "if (!lane.hasOtherQuorum())",
               "if (lane.kind() != WriteLane.Kind.LARGER_QUORUM)"),
           Mutant.of(
+              "overload: writes that a heartbeat reports earn no share",
+              "flow.OverloadTest#writesThatOnlyAHeartbeatReportsEarnAShare",
+              "CatchUp.java",
+              "follower.health.meter().onWritesAcknowledged(bytesBetween(before, sent));",
+              ""),
+          Mutant.of(
               "overload: one lane takes all turns",
               "flow.ThrottledWritesTest#lanesGetEqualBytesAndSaveUpNoTurns",
               "ThrottledWrites.java",

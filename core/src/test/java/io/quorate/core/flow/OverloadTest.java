@@ -316,6 +316,15 @@ final class OverloadTest {
   }
 
   @Test
+  void writesThatOnlyAHeartbeatReportsEarnAShare() {
+    fallBehind(150);
+    cluster.losesAppendReplies = true;
+    List<RecordingWaiter> bulk = uploads(500, 0, LATE);
+    run(100);
+    assertThat(confirmed(bulk)).isBetween(15L, 30L);
+  }
+
+  @Test
   void arrivingRequestIsProgressUnlessTheLinkKeepsFailing() {
     upload(DEFAULT, LATE);
     receivePartsFor(5 * LINK_TIMEOUT_NANOS);

@@ -78,12 +78,6 @@ public final class OverloadMutants {
             "(window.periodNanos + link.gapNanos)",
             "Math.max(window.periodNanos, link.gapNanos)"),
         Mutant.of(
-            "overload: writes that a heartbeat reports earn no share",
-            Invariant.LOAD_IS_SERVED,
-            "CatchUp.java",
-            "follower.health.meter().onWritesAcknowledged(bytesBetween(before, sent));",
-            ""),
-        Mutant.of(
             "overload: writes take the links just before their deadlines",
             Invariant.LOAD_IS_SERVED,
             "Shedding.java",
