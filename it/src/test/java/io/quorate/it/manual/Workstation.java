@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The machine of a reader who has installed the archive. Its terminals share a working directory,
@@ -57,10 +59,14 @@ public final class Workstation implements AutoCloseable {
     return terminal;
   }
 
-  /** Makes {@code quorate cluster} start this many nodes on this workstation's ports. */
+  /** Makes the manual's commands restore and start this many nodes, on this workstation's ports. */
   Terminal withCluster(Terminal terminal, int nodes) {
     String followers = nodes == 6 ? "" : " --followers " + (nodes - 1);
-    return terminal.replacing("quorate cluster", "quorate cluster --port " + port(0) + followers);
+    String numbers =
+        IntStream.range(0, nodes).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+    return terminal
+        .replacing("0 1 2 3 4 5", numbers)
+        .replacing("quorate cluster", "quorate cluster --port " + port(0) + followers);
   }
 
   /** Pastes a block that ends with {@code quorate cluster} into a new terminal. */
