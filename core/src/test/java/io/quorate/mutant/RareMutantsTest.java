@@ -497,8 +497,8 @@ final class RareMutantsTest {
               "victim = newest;",
               ""),
           Mutant.of(
-              "overload: idle time forgets what a link has carried",
-              "flow.IdleLinkTest#burstThatTheLinkHasCarriedLeavesAtOnce",
+              "overload: idle time forgets what a link has delivered",
+              "flow.IdleLinkTest#burstThatTheLinkHasDeliveredLeavesAtOnce",
               "ReplicationPace.java",
               "window.proven.bytes()",
               "0"),

@@ -5,7 +5,7 @@ import io.quorate.core.state.Backlog;
 
 /**
  * Remembers the most bytes that were both sent to a follower and acknowledged within one period. So
- * a burst after idle time takes one round trip on a link that has carried such a burst before.
+ * a burst after idle time takes one round trip on a link that has delivered such a burst before.
  * Light traffic does not lower the figure, because it says nothing about what the link could take.
  */
 final class ProvenCapacity {

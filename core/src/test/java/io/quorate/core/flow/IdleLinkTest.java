@@ -69,7 +69,7 @@ final class IdleLinkTest {
   }
 
   @Test
-  void burstThatTheLinkHasCarriedLeavesAtOnce() {
+  void burstThatTheLinkHasDeliveredLeavesAtOnce() {
     prove(10);
     for (int write = 0; write < 100; write++) {
       cluster.write(1, LATE, put("light"));

@@ -7,7 +7,7 @@ import { send } from './playfeed.js';
 
 /** @typedef {{title: string, question: Node}} Exercise */
 
-/** Where the playground's file has room for the exercises. */
+/** Where the playground's file has a place for the exercises. */
 const PLACE = '<!-- exercises -->';
 const DOWNLOAD_LIMIT_MS = 60_000;
 
