@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.client.http.Credentials;
+import io.quorate.client.lock.Validity;
+import io.quorate.client.thread.ClientThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,6 +70,14 @@ final class FencedLockTest extends AgainstFakeNode {
         "{'detail':'no','outcome':'not_applied','code':'feature_unavailable'}");
     node.then(404, ABSENT).then(200, FakeNode.WRITTEN);
     assertThat(client.lock("name", HOUR).isHeld()).isTrue();
+  }
+
+  @Test
+  void lateResponseToAnEarlierWriteDoesNotEndTheLock() {
+    long nowNanos = System.nanoTime();
+    Validity validity = new Validity(HOUR, nowNanos, new ClientThreads().callbacks());
+    validity.extend(nowNanos - HOUR.toNanos());
+    assertThat(validity.isValid()).isTrue();
   }
 
   @Test

@@ -37,9 +37,12 @@ public final class Validity {
     endNanos = sentNanos + validNanos;
   }
 
-  /** Extends the validity by a write that was first sent at this time, unless it has ended. */
+  /**
+   * Extends the validity by a write that was first sent at this time, unless it has ended. A late
+   * response to an earlier write does not shorten the validity.
+   */
   public synchronized void extend(long sentNanos) {
-    if (!hasEnded()) {
+    if (!hasEnded() && sentNanos + validNanos - endNanos > 0) {
       endNanos = sentNanos + validNanos;
     }
   }
