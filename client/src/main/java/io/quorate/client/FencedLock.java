@@ -108,7 +108,7 @@ public final class FencedLock implements AutoCloseable {
       try {
         return whileHeld(() -> calls.batchFencedByValue(operations, acquiredInDoubt));
       } catch (RejectedException rejected) {
-        if (!rulesOutFenceByValue(rejected)) {
+        if (!rejected.code().orElse("").equals(ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS)) {
           throw rejected;
         }
       }
@@ -142,12 +142,6 @@ public final class FencedLock implements AutoCloseable {
     }
     validity.end();
     throw lost();
-  }
-
-  private static boolean rulesOutFenceByValue(RejectedException rejected) {
-    String code = rejected.code().orElse("");
-    return code.equals(ErrorCodes.TOO_MANY_IDEMPOTENCY_KEYS)
-        || code.equals(ErrorCodes.FEATURE_UNAVAILABLE);
   }
 
   private WriteResult writeInTurn(List<Operation> operations) {
