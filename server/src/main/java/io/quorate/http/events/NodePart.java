@@ -21,9 +21,9 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
    * @param covers whether the member audits all requested keys
    * @param forgotten how many audited writes, of any key, the member no longer has
    * @param completeSinceMillis the member knows of no gap in the record after this time, on this
-   *     node's clock
+   *     node's clock; null if its record is never complete, as for keys that it does not audit
    */
-  record Audit(boolean covers, long forgotten, long completeSinceMillis) {}
+  record Audit(boolean covers, long forgotten, @Nullable Long completeSinceMillis) {}
 
   /** Reads another member's response to {@link EventsRequest#memberTarget}. */
   static NodePart parse(MemberReport report) {
@@ -60,13 +60,15 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
     return new Audit(
         node.requireBoolean("audited"),
         node.requireLong("forgotten"),
-        node.requireLong("complete_since_ms") + offsetMillis);
+        node.has("complete_since_ms")
+            ? node.requireLong("complete_since_ms") + offsetMillis
+            : null);
   }
 
   /** From when this part has every requested write that the member led; null if that is unknown. */
   @Nullable Long completeSinceMillis() {
     return audit != null && audit.covers() && report.member().isMember()
-        ? (Long) audit.completeSinceMillis()
+        ? audit.completeSinceMillis()
         : null;
   }
 

@@ -67,12 +67,16 @@ final class GatheredEventsTest {
   }
 
   private JsonObject events(String query) throws IOException {
+    return JsonObject.parse(request(query));
+  }
+
+  private byte[] request(String query) throws IOException {
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
           socket,
           Wire.request(
               "GET", "/v1/events?" + query, "", "Connection: close", "Authorization: Bearer mine"));
-      return JsonObject.parse(Loopback.untilClosed(socket).get(0).body());
+      return Loopback.untilClosed(socket).get(0).body();
     }
   }
 
@@ -159,6 +163,16 @@ final class GatheredEventsTest {
   void auditedWritesAreOrderedByRevisionWhateverTheirTimes() throws IOException {
     addMember(200, report(9, event("write", 1, "1.10"), event("write", 2, "1.9")));
     assertThat(column(events("key=k"), "events", "revision")).containsExactly("1.9", "1.10");
+  }
+
+  @Test
+  void memberThatDoesNotAuditTheKeyHasReported() throws IOException {
+    String ownResponse = new String(request("key=k&local=true"), StandardCharsets.UTF_8);
+    addMember(200, ownResponse);
+    JsonObject response = events("key=k");
+    assertThat(column(response, "nodes", "state")).containsExactly("ok", "ok");
+    assertThat(response.getObjects("nodes")).noneMatch(each -> each.requireBoolean("audited"));
+    assertThat(response.has("complete_since_ms")).isFalse();
   }
 
   @Test
