@@ -187,10 +187,16 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     click(By.xpath("//button[.='" + text + "']"));
   }
 
-  /** Clicks twice at the button's place, whatever the first click puts there. */
-  void doubleClickButton(String text, Duration between) {
+  /**
+   * Lets the second click of a double click hit this button. The driver's own double click becomes
+   * two single clicks if the machine is slow.
+   */
+  void endDoubleClickOnButton(String text) {
     WebElement target = driver().findElement(By.xpath("//button[.='" + text + "']"));
-    new Actions(driver()).moveToElement(target).click().pause(between).click().perform();
+    driver()
+        .executeScript(
+            "arguments[0].dispatchEvent(new MouseEvent('click', {bubbles: true, detail: 2}))",
+            target);
   }
 
   /** Clicks a key or a folder in the key browser, by its full name. */

@@ -9,7 +9,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,10 +60,10 @@ final class PageEditorIT {
     assertThat(leavingRaisesAQuestion()).isTrue();
 
     client.put("config", "theirs", "");
-    browser.clickButton("Write");
-    browser.awaitText(".question", "will be replaced");
-    browser.doubleClickButton("Confirm", Duration.ofMillis(200));
+    write("will be replaced");
     browser.awaitText("#other-value", "theirs");
+    browser.endDoubleClickOnButton("Load that value");
+    assertThat(browser.text("#other-value")).contains("theirs");
     assertThat(value()).isEqualTo("first edited");
     screenshots("editor-conflict");
 
@@ -122,6 +121,8 @@ final class PageEditorIT {
     client.put("lock", "second holder", "ttl=1h&cas=0");
     browser.awaitText("#holder", "Held by");
     browser.awaitText("#outdated", "since you read it");
+    browser.awaitText("#earlier-values", "newer than the one you read");
+    browser.awaitText("#key-history", "This key is not audited.");
     screenshots("editor-outdated");
     browser.clickButton("Refresh");
     Eventually.asserted(() -> assertThat(value()).isEqualTo("second holder"));

@@ -174,6 +174,7 @@ export class KeyEditor {
     if (ok ? seen && this.value.isSaved(bytesOf(json)) : !seen) return;
     const change = !ok ? 'Gone' : seen ? 'Changed' : 'Created';
     setText(this.outdated, `${change} since you read it`);
+    this.earlier.show(key, seen);
   }
 
   /** Records that the field shows what the key has now; null if it shows no key. */
