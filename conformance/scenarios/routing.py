@@ -195,10 +195,17 @@ def node_joins_later(s: Stage) -> None:
     client.put("k", "v").succeeds()
 
 
+def await_status_request(s: Stage) -> None:
+    earlier = len(s.a.requests(is_status))
+    s.wait_for(lambda: len(s.a.requests(is_status)) > earlier, "the client requests the status again")
+
+
 def move_cluster(s: Stage) -> None:
     """Replaces all nodes, once the client has had a status that names the new one."""
-    joined, earlier = s.cluster.add_node(), len(s.cluster.requests(is_status))
-    s.wait_for(lambda: len(s.cluster.requests(is_status)) > earlier, "the client requests the status again")
+    joined = s.cluster.add_node()
+    # On a busy machine, the first request may time out, or belong to the client's first search.
+    await_status_request(s)
+    await_status_request(s)
     time.sleep(1)  # the client has yet to get the response
     for node in (s.a, s.b, s.c):
         node.stop()
@@ -209,7 +216,6 @@ def move_cluster(s: Stage) -> None:
 def cluster_moves_under_a_watch(s: Stage) -> None:
     """A client that only watches learns of a new node, which is later the only one left."""
     watch = s.client().watch("data/").opened()
-    time.sleep(1)  # the first search may still have requests on their way
     move_cluster(s)
     s.store.put("data/k", "v")
     watch.delivers(("data/k", "v"))
@@ -219,7 +225,6 @@ def cluster_moves_under_a_watch(s: Stage) -> None:
 def cluster_moves_under_an_idle_client(s: Stage) -> None:
     """A client that makes no call learns of a new node, which is later the only one left."""
     client = s.connected_client()
-    time.sleep(1)  # the first search may still have requests on their way
     move_cluster(s)
     client.put("k", "v").succeeds()
 

@@ -178,6 +178,7 @@ class Refreshes(FakeNodeCase):
         eventually(lambda: client_threads() <= earlier)
 
     def test_calls_refresh_the_route_if_there_is_no_thread_for_that(self) -> None:
+        self.start_patch(mock.patch("quorate._core.router.CONFIRMATION_SECONDS", PATIENCE))
         client = self.connect(written())
         with mock.patch("threading.Thread.start", autospec=True, side_effect=refuse_client_threads):
             client.put("k", "v")

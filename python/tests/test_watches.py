@@ -54,6 +54,8 @@ class Watches(FakeNodeCase):
 
     def test_a_new_epoch_in_a_stream_refreshes_the_route_and_a_break_still_starts_a_search(self) -> None:
         self.start_patch(mock.patch("quorate._core.router.REFRESH_SECONDS", 2 * PATIENCE))
+        self.start_patch(mock.patch("quorate._core.router.REFRESH_TIMEOUT_SECONDS", PATIENCE))
+        self.start_patch(mock.patch("quorate._core.router.CONFIRMATION_SECONDS", PATIENCE))
         client = self.connect(stream("id: 2.1\n\n"), stream("id: 2.1\n\n" + event(2)), status={"epoch": 1})
         watch = client.watch()
         eventually(lambda: len(self.node.probes) == 2)

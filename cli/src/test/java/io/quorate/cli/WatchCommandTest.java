@@ -16,7 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +32,8 @@ final class WatchCommandTest {
       data: {'key':'k','value':'v','epoch':1,'version':2}
 
       """;
+  private static final String PRINTED_EVENT = "1.2\tput\tk\tv";
 
-  private final AtomicBoolean opened = new AtomicBoolean();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   @Test
@@ -42,10 +42,12 @@ final class WatchCommandTest {
     String token = Files.writeString(folder.resolve("token"), "secret").toString();
 
     assertThat(watch(WatchCommandTest::refuse, "--token-file", token)).isNotZero();
-    assertThat(out.toString(UTF_8)).contains("1.2\tput\tk\tv", "revoked");
+    assertThat(out.toString(UTF_8)).contains(PRINTED_EVENT, "revoked");
   }
 
+  /** The report takes one timeout, which must also suffice to open the watch on a busy machine. */
   @Test
+  @Tag("slow")
   @Timeout(120)
   void saysThatItHasLostItsClusterAndKeepsTrying() throws IOException {
     HttpHandler downUntilReported =
@@ -57,13 +59,13 @@ final class WatchCommandTest {
           }
         };
 
-    assertThat(watch(downUntilReported, "--timeout", "3s")).isNotZero();
+    assertThat(watch(downUntilReported, "--timeout", "10s")).isNotZero();
     assertThat(out.toString(UTF_8))
         .containsOnlyOnce("lost its cluster")
-        .containsSubsequence("1.2\tput\tk\tv", "lost its cluster", "revoked");
+        .containsSubsequence(PRINTED_EVENT, "lost its cluster", "revoked");
   }
 
-  /** Runs the command against a node that serves one stream, and passes on later watches. */
+  /** Runs the command against a node that passes watches on once its event is printed. */
   private int watch(HttpHandler later, String option, String value) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -81,7 +83,7 @@ final class WatchCommandTest {
   private void serve(HttpExchange exchange, HttpHandler later) throws IOException {
     if (exchange.getRequestURI().getPath().equals("/v1/status")) {
       send(exchange, 200, "application/json", "{'role':'leader','incarnation':'1'}");
-    } else if (opened.getAndSet(true)) {
+    } else if (out.toString(UTF_8).contains(PRINTED_EVENT)) {
       later.handle(exchange);
     } else {
       send(exchange, 200, "text/event-stream", EVENTS);

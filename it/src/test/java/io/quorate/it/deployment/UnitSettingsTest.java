@@ -97,6 +97,10 @@ final class UnitSettingsTest {
     standIn.environment().put("DATA_DIR", "/actual");
     Process node = Command.start(standIn);
     try {
+      // The kernel shows a new program's variables only once it has loaded that program.
+      node.getOutputStream().write('\n');
+      node.getOutputStream().flush();
+      assertThat(node.getInputStream().read()).isEqualTo('\n');
       properties.put("MainPID", Long.toString(node.pid()));
       assertRefused(readSettings(""), "runs with DATA_DIR=/actual");
       assertThat(readSettings("DATA_DIR=/actual").status()).isZero();
