@@ -64,7 +64,7 @@ final class LabStore implements AutoCloseable {
     ONE_AT_A_TIME,
     FOLLOWERS_ACCEPT_WRITES,
     NEEDS_ALL_FOLLOWERS,
-    /** Counts a failed call as finished. For every third write, that call is among the first. */
+    /** Counts a failed call as finished. For every third put, that call is among the first. */
     COUNTS_FINISHED,
     /**
      * Never repairs a follower, which keeps its data. But calls to a stopped one hang for a while.
@@ -111,6 +111,7 @@ final class LabStore implements AutoCloseable {
   private final AtomicLong versions = new AtomicLong();
   private final AtomicInteger writing = new AtomicInteger();
   private final AtomicInteger connections = new AtomicInteger(14);
+  private final AtomicInteger putsInOutage = new AtomicInteger();
   private final Object turn = new Object();
   private volatile int quorum;
 
@@ -405,7 +406,11 @@ final class LabStore implements AutoCloseable {
     if (behavior == Switch.ERRORS_IN_BODY && entry.version() % 25 == 0) {
       return false;
     }
-    if (behavior == Switch.COUNTS_FINISHED && isStopped() && entry.version() % 3 == 0) {
+    // Deletes do not count: with some seeds, they would take all of the first failures.
+    if (behavior == Switch.COUNTS_FINISHED
+        && value != null
+        && isStopped()
+        && putsInOutage.incrementAndGet() % 3 == 0) {
       return false;
     }
     if (behavior == Switch.LEAKS_CONNECTIONS && isStopped() && connections.decrementAndGet() < 0) {
@@ -422,7 +427,8 @@ final class LabStore implements AutoCloseable {
       results.add(replicate(1, key, entry));
       followers = followers.subList(1, FOLLOWERS);
     }
-    if (behavior == Switch.NEEDS_ONE_FOLLOWER && isStopped(2)) {
+    if ((behavior == Switch.NEEDS_ONE_FOLLOWER && isStopped(2))
+        || (behavior == Switch.NEEDS_ALL_FOLLOWERS && isStopped())) {
       return false;
     }
     for (List<Integer> inTurn :
@@ -486,8 +492,6 @@ final class LabStore implements AutoCloseable {
         ended++) {
       if (results.take()) {
         acknowledged++;
-      } else if (behavior == Switch.NEEDS_ALL_FOLLOWERS) {
-        return false;
       }
     }
     return acknowledged >= needed || behavior == Switch.CONFIRMS_WITHOUT_QUORUM;

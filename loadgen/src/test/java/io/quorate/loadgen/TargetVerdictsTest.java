@@ -157,7 +157,9 @@ final class TargetVerdictsTest {
     assertThat(threads.awaitTermination(5, TimeUnit.MINUTES)).isTrue();
     SoftAssertions softly = new SoftAssertions();
     for (var each : sweeps.entrySet()) {
-      check(softly, "run " + run, each.getKey(), each.getValue().get());
+      Audit audit = each.getValue().get();
+      // The setup names the seed.
+      check(softly, "run " + run + " " + audit.setup(), each.getKey(), audit);
     }
     softly.assertAll();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.FakeNode;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,7 @@ final class FollowerUrlsTest {
   private final NodeUrl secondInside = closedUrl();
 
   private static NodeUrl closedUrl() {
-    try (FakeNode node = FakeNode.follower()) {
-      return node.url();
-    }
+    return new NodeUrl(LoopbackPort.HOST, LoopbackPort.next());
   }
 
   @BeforeEach
