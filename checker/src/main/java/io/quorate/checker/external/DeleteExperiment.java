@@ -7,6 +7,7 @@ import io.quorate.loadgen.client.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,12 @@ final class DeleteExperiment {
   private static final double MAX_GAP = 0.05;
 
   private static final Duration MIN_GAP = Duration.ofMillis(2);
+
+  /**
+   * Only a delete that follows its put shows a missing tombstone. A busy leader swaps some pairs,
+   * so those races are run up to this many times.
+   */
+  private static final int MAX_ROUNDS = 3;
 
   private final RunningStore store;
   private final DeleteCheck check;
@@ -50,16 +57,28 @@ final class DeleteExperiment {
       return;
     }
     // In this order, each delete finds its key, unless the leader has swapped a pair.
-    for (boolean deleteFirst : List.of(true, false)) {
-      List<String> keys = history.log.keys();
-      // Two races make four connections, which fit the backlog of Python's servers.
-      for (int at = 0; at < keys.size(); at += 2) {
-        race(keys.subList(at, Math.min(at + 2, keys.size())), deleteFirst);
-      }
-      if (!settle(true)) {
+    if (!raceAll(true)) {
+      return;
+    }
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      if (!raceAll(false) || leaderHasNoKey()) {
         return;
       }
     }
+  }
+
+  /** Returns whether the nodes agree afterwards. */
+  private boolean raceAll(boolean deleteFirst) throws TargetException {
+    List<String> keys = history.log.keys();
+    // Two races make four connections, which fit the backlog of Python's servers.
+    for (int at = 0; at < keys.size(); at += 2) {
+      race(keys.subList(at, Math.min(at + 2, keys.size())), deleteFirst);
+    }
+    return settle(true);
+  }
+
+  private boolean leaderHasNoKey() {
+    return store.leader().read(history.log.keys()).orElse(Map.of()).isEmpty();
   }
 
   /** Returns whether any delete was confirmed. */
