@@ -4,13 +4,12 @@ import io.quorate.checker.compose.ComposeProject;
 import io.quorate.checker.compose.StoreSigns;
 import io.quorate.checker.compose.TargetDraft;
 import io.quorate.command.CommandException;
-import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,10 +98,13 @@ record ComposeSearch(Path folder) {
         .filter(file -> Files.isRegularFile(file) && !main.equals(Optional.of(file)));
   }
 
-  private static Stream<Path> children(Path directory) {
-    return Stream.of(Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0]))
-        .map(File::toPath)
-        .sorted();
+  /** Sorted. Unlike a File, a Path keeps a name that the locale's character set cannot decode. */
+  static Stream<Path> children(Path directory) {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.sorted().toList().stream();
+    } catch (IOException unreadable) {
+      return Stream.empty();
+    }
   }
 
   /** The student's corrections for the Compose file in this directory. */

@@ -9,13 +9,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A student's folder, and the directory of its results. Neither path has a symbolic link. */
@@ -71,18 +71,23 @@ public record Submission(String name, Path folder, Path results) {
 
   /** Changes when a file of the folder does. */
   public String fingerprint() {
-    return EDITION + " " + fingerprint(folder.toFile());
+    return EDITION + " " + fingerprint(folder);
   }
 
-  private static String fingerprint(File file) {
-    File[] children =
-        Files.isSymbolicLink(file.toPath())
-            ? null
-            : file.listFiles((parent, child) -> !child.equals(".git"));
-    return hash(
-        children == null
-            ? file + " " + file.length() + " " + file.lastModified()
-            : Stream.of(children).sorted().map(Submission::fingerprint).toList().toString());
+  private static String fingerprint(Path file) {
+    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+      return hash(
+          ComposeSearch.children(file)
+              .filter(child -> !child.endsWith(".git"))
+              .map(Submission::fingerprint)
+              .toList()
+              .toString());
+    }
+    try {
+      return hash(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis());
+    } catch (IOException brokenLink) {
+      return hash(file.toString());
+    }
   }
 
   private static String hash(String text) {
