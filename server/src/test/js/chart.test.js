@@ -21,6 +21,12 @@ test('the curve from the start improves with more writes, and survives a reload'
   assert.equal(startingCurve(curve(300, 200), curve(30, 200)).writes, 300);
 });
 
+test('a follower that is unavailable for a moment does not spoil the curve from the start', () => {
+  const whole = curve(0, 200);
+  assert.equal(startingCurve({ ...whole, delays: [null] }, whole), whole);
+  assert.equal(startingCurve(whole, { ...whole, delays: [null] }), whole);
+});
+
 test('equal delays are named once', () => {
   assert.equal(describeDelays([[0, 200]]), '0 to 200 ms');
   assert.equal(describeDelays([[0, 200], [500, 500], [0, 200], null]), '2 × 0 to 200 ms, 1 × 500 ms, 1 × unavailable');

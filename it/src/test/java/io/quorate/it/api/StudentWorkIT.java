@@ -34,11 +34,19 @@ final class StudentWorkIT {
       throws IOException {
     String url = page.open();
     page.chooseExercise(2);
+    storageThatFailsIsReported();
     predictionSurvivesAReloadAndANewTab(url);
     curveFromTheStartStays();
     anotherExerciseOffersAReset();
     savedSessionBeginsWithTheWork(directory);
     assertThat(browser.consoleErrors()).isEmpty();
+  }
+
+  private void storageThatFailsIsReported() {
+    browser.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })");
+    Browser.activate(() -> browser.type("#exercise textarea", "not stored"));
+    browser.awaitText("#exercises .feedback", "cannot store your work");
+    browser.reload();
   }
 
   private void predictionSurvivesAReloadAndANewTab(String url) {
@@ -97,8 +105,12 @@ final class StudentWorkIT {
     page.awaitElement("#exercise #close-up .vote");
     page.chooseExercise(2);
     browser.awaitText("#reset-offer", "there have been faults");
-    browser.clickButton("Continue without");
-    assertThat(browser.text("#reset-offer")).isEmpty();
+    // After the failover, the header still changes its height, so a click may miss.
+    Browser.activate(
+        () -> {
+          browser.clickButton("Continue without");
+          assertThat(browser.text("#reset-offer")).isEmpty();
+        });
   }
 
   private void savedSessionBeginsWithTheWork(Path directory) throws IOException {

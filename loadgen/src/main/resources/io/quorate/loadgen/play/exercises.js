@@ -4,7 +4,7 @@ import { ChartKeeper } from './chartkeeper.js';
 import { startingCurve } from './comparison.js';
 import { button, element } from './dom.js';
 import { addPart, quorumChart } from './main.js';
-import { beginExercise, currentExercise, readNote, writeNote } from './notebook.js';
+import { beginExercise, currentExercise, isAllStored, readNote, writeNote } from './notebook.js';
 import { onPlay } from './play.js';
 import { act, send } from './playfeed.js';
 import { saveSession } from './sessionfile.js';
@@ -54,7 +54,7 @@ class Exercises {
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.offer = element('div', { id: 'reset-offer', role: 'alert' });
     this.prediction = element('textarea', { rows: 2, placeholder: 'Your prediction', 'aria-label': 'Your prediction' });
-    this.prediction.addEventListener('input', () => writeNote(this.exercise.title, 'prediction', this.prediction.value));
+    this.prediction.addEventListener('input', () => this.keepPrediction());
     this.steps = element('div', { id: 'exercise' });
     document.querySelector('main').prepend(element('section', { id: 'exercises', class: 'play', 'data-views': 'lab', 'aria-labelledby': 'exercises-title' },
       element('div', { class: 'row' }, element('h2', { id: 'exercises-title' }, 'Exercises'), this.choice, this.resetButton,
@@ -89,6 +89,11 @@ class Exercises {
     const ontoggle = () => readNote(title, 'charts') || this.charts.follow();
     const answer = element('details', { ontoggle }, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)));
     return [task, this.workbench.controls, this.workbench.figures, answer];
+  }
+
+  keepPrediction() {
+    writeNote(this.exercise.title, 'prediction', this.prediction.value);
+    if (!isAllStored()) this.report('This browser cannot store your work. Save the session before you reload or reset.', 'bad');
   }
 
   showPrediction() {

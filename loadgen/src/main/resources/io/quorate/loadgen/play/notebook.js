@@ -60,6 +60,11 @@ export function writeNote(title, field, value) {
   store(`quorate-lab ${field} ${title}`, JSON.stringify(value));
 }
 
+/** Whether a reload would keep all notes. */
+export function isAllStored() {
+  return unstored.size === 0;
+}
+
 export function currentExercise() {
   return load(CURRENT);
 }

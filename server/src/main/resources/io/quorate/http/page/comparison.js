@@ -43,12 +43,12 @@ export function areSameDelays(one, other) {
 }
 
 /**
- * The first curve decides the delays. Only a measurement of the same delays replaces it, and only a good one.
+ * The first curve with all followers decides the delays. Only a good measurement of the same delays replaces it.
  * @param {Curve | undefined} kept
  * @param {Curve} current
  */
 export function startingCurve(kept, current) {
-  if (kept === undefined) {
+  if (kept === undefined || (kept.delays.includes(null) && !current.delays.includes(null))) {
     return current;
   }
   const isAsGood = current.writes >= Math.min(kept.writes, ENOUGH_WRITES);
