@@ -48,12 +48,16 @@ final class QuorumInReach {
     /** Whether the key's last write was a confirmed put, so that a delete must find the key. */
     private boolean exists;
 
+    /** {@link CatchUp} needs a confirmed key that stays, and a script may delete all its keys. */
+    private boolean needsLastingKey = isLong;
+
     Client(Script script) {
       this.script = script;
     }
 
     History.Write send() {
-      Script.Step step = script.next();
+      needsLastingKey = needsLastingKey && !exists;
+      Script.Step step = needsLastingKey ? Script.Step.CREATE : script.next();
       if (step == Script.Step.CREATE) {
         key = store.client.newKey();
         outage.mark(history, key);
