@@ -21,6 +21,7 @@ import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.sweep.SweepRun;
@@ -248,13 +249,16 @@ final class SweepCommand extends LoadCommand {
                 cluster,
                 FollowerUrls.DIRECT,
                 new RoundTripTracker(List.of()));
-        return new SweepRun(
+        int status = new SweepRun(
                 new QuorateTarget(client, target, plan, settings.workload(), output),
                 plan,
                 directory,
                 commandLine(terminal),
                 output)
             .run();
+        // Their data is not kept, and a leader that stops spends seconds on finding a successor.
+        cluster.nodes().forEach(NodeProcess::kill);
+        return status;
       }
     }
   }

@@ -17,7 +17,7 @@ record SweepPreset(int writes, int connections, int keys, DelayRange delay, int 
   /**
    * The lab's experiment. Its passes are never extended, so it takes more turns to compare them.
    */
-  static final SweepPreset EXPERIMENT = new SweepPreset(10_000, 20, 100, DelayRange.DEFAULT, 50);
+  static final SweepPreset EXPERIMENT = new SweepPreset(10_000, 20, 100, DelayRange.DEFAULT, 80);
 
   /** The variant of the assignment with few writes and long delays. */
   static final SweepPreset LAB =

@@ -6,6 +6,7 @@ import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.ResumableSchedule;
+import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.sweep.plan.Pass;
 import io.quorate.loadgen.sweep.plan.SweepPlan;
@@ -17,6 +18,7 @@ import io.quorate.loadgen.workload.Mix;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,12 @@ final class WarmUp {
 
   /** How long one quorum is warmed up before the next. */
   private static final Duration TURN = Duration.ofMillis(100);
+
+  /**
+   * A closed turn also ends after this many writes, as most measured blocks do. Java would otherwise
+   * compile the whole path of a request again at the end of the first block.
+   */
+  private static final long TURN_WRITES = 500;
 
   private final SweepPlan plan;
   private final SweepSettings settings;
@@ -103,9 +111,10 @@ final class WarmUp {
       @Nullable SteadyRate rate,
       String label,
       boolean shortensDelay) {
-    PassRecording recording = new PassRecording();
     // The turns share a schedule, but none inherits a backlog.
     ResumableSchedule schedule = runner.schedule(passes.get(0), length.plus(settings.timeout()));
+    PassBlocks turns = new PassBlocks(passes.get(0), 0, schedule);
+    PassRecording recording = turns.recording();
     long startNanos = System.nanoTime();
     String cutShort = null;
     for (int turn = 0; cutShort == null; turn++) {
@@ -123,18 +132,22 @@ final class WarmUp {
               ? target.prepareWithShortDelay(pass)
               : target.prepare(pass);
       if (cutShort == null) {
-        Quota quota = Quota.lasting(Duration.ofNanos(Math.min(leftNanos, TURN.toNanos())));
+        Quota quota =
+            new Quota(
+                pass.isOpen() ? Long.MAX_VALUE : TURN_WRITES, Math.min(leftNanos, TURN.toNanos()));
+        CompletableFuture<RunResult> run = runner.start(traffic, pass, schedule, quota, recording);
         cutShort =
             runner.await(
-                runner.start(traffic, pass, schedule, quota, recording),
+                run,
                 recording,
                 label,
                 seconds ->
                     RunLine.ofUnmeasured(label, recording, (System.nanoTime() - startNanos) / 1e9));
-      }
-      // The requests between blocks would otherwise be compiled during the first measured ones.
-      if (cutShort == null && !shortensDelay && !pass.isOpen()) {
-        target.begin(pass.load());
+        // The work between blocks would otherwise be compiled during the first measured ones.
+        if (cutShort == null && !shortensDelay && !pass.isOpen()) {
+          turns.endBlock(run.join());
+          target.begin(pass.load());
+        }
       }
     }
     runner.recordFailures(label, recording);
