@@ -1,5 +1,6 @@
 package io.quorate.core.sim.checks;
 
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
@@ -17,6 +18,7 @@ import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
 import io.quorate.core.state.LeaderLimits;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +65,9 @@ public final class LoadCheck implements Observer {
 
   /** Element v is the size of the leadership's first v versions. */
   private final List<Long> bytesThrough = new ArrayList<>(List.of(0L));
+
+  /** For each version, the most bytes that have followed it within one batch. */
+  private final Map<Long, Long> laterBytesOfBatch = new HashMap<>();
 
   /** A write that was sent before this time may have met a node that was down. */
   private long allUpNanos;
@@ -290,14 +295,18 @@ public final class LoadCheck implements Observer {
    */
   private long burstBytesBehind(ClientRequest request) {
     ClientWrite write = request.appended;
-    if (write == null || request.sentNanos >= narrowedUntilNanos) {
-      return 0;
+    return write == null || request.sentNanos >= narrowedUntilNanos
+        ? 0
+        : laterBytesOfBatch.getOrDefault(write.revision.version(), 0L);
+  }
+
+  @Override
+  public void onBatchSent(List<Mutation> batch) {
+    long laterBytes = Mutation.sizeBytes(batch);
+    for (Mutation mutation : batch) {
+      laterBytes -= mutation.sizeBytes();
+      laterBytesOfBatch.merge(mutation.version(), laterBytes, Math::max);
     }
-    long bytes = 0;
-    for (long version = write.revision.version() + 1; version <= ledger.appended(); version++) {
-      bytes += ledger.get(version).sizeBytes;
-    }
-    return Math.min(bytes, Capacity.MAX_BATCH_BYTES);
   }
 
   private long nowNanos() {

@@ -1,6 +1,7 @@
 package io.quorate.core.sim.world;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.kv.WriteResult;
 import io.quorate.core.message.LeaderHeartbeat;
@@ -12,6 +13,7 @@ import io.quorate.core.sim.checks.ClientWrite;
 import io.quorate.core.sim.checks.Ledger;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.sim.faults.Reactions;
+import java.util.List;
 
 /**
  * Is told what happens in a simulated cluster. The checks of the rules are observers, and change
@@ -29,6 +31,9 @@ public interface Observer {
   default void onTick(SimNode node) {}
 
   default void onRequestSent(PeerRequest request) {}
+
+  /** A leader has put these mutations on a link, as one message. */
+  default void onBatchSent(List<Mutation> batch) {}
 
   /** The receiver is about to handle the request. */
   default void onRequestArrived(Arrival arrival) {}

@@ -378,6 +378,7 @@ public final class SimLink {
     Append message =
         leader.replicator().newAppendRequest(receiver, SimEncoder.asSent(leader, batch));
     world.oracle.atomicity.sent(message);
+    world.tell(observer -> observer.onBatchSent(batch));
     LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
     Request request = new Request(session, /* hasWrites= */ true);
     this.<Reply>transmit(
