@@ -46,8 +46,15 @@ public final class ScriptedCluster extends NoOpOutbox {
   /** Whether replies to appends are lost, so that only heartbeats report what has arrived. */
   public boolean losesAppendReplies;
 
+  /** How long a heartbeat waits on its link. Its reply arrives with the first tick after that. */
+  public long heartbeatDelayNanos;
+
   private final List<Node> followers = new ArrayList<>();
   private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
+
+  private record QueuedHeartbeat(long dueNanos, Runnable delivery) {}
+
+  private final ArrayDeque<QueuedHeartbeat> queuedHeartbeats = new ArrayDeque<>();
 
   /** For each slow follower, the appends that have not arrived. Its heartbeats do. */
   private final Map<Integer, List<Runnable>> delayed = new HashMap<>();
@@ -88,6 +95,9 @@ public final class ScriptedCluster extends NoOpOutbox {
     for (long endNanos = nowNanos + nanos; nowNanos < endNanos; ) {
       nowNanos += 10 * MILLI;
       leader.tick(nowNanos);
+      while (!queuedHeartbeats.isEmpty() && queuedHeartbeats.element().dueNanos() <= nowNanos) {
+        messages.add(queuedHeartbeats.remove().delivery());
+      }
       deliver();
     }
   }
@@ -214,6 +224,8 @@ public final class ScriptedCluster extends NoOpOutbox {
         };
     if (dead.contains(peer)) {
       unanswered.put(peer, delivery);
+    } else if (heartbeatDelayNanos > 0) {
+      queuedHeartbeats.add(new QueuedHeartbeat(nowNanos + heartbeatDelayNanos, delivery));
     } else {
       messages.add(delivery);
     }

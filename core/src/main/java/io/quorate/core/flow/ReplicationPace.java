@@ -30,6 +30,9 @@ final class ReplicationPace {
   /** Smaller quorums fill a link only up to this part, which leaves the rest to default writes. */
   private static final int SHORT_QUEUE_DIVISOR = 8;
 
+  /** A heartbeat that is delayed by this part of a link timeout has queued behind other traffic. */
+  private static final int DELAY_DIVISOR = 64;
+
   private static final long NO_SESSION = -1;
 
   /** The writes that have a {@link PaceShare}, by their quorum compared with the default. */
@@ -68,6 +71,12 @@ final class ReplicationPace {
 
     /** The round trip of a heartbeat that has not queued behind writes; 0 before the first. */
     long roundTripNanos;
+
+    /** The shortest round trip of a heartbeat in this session. */
+    long shortestRoundTripNanos = Long.MAX_VALUE;
+
+    /** Whether the latest heartbeat has queued, so that the proven capacity may be in use. */
+    boolean heartbeatQueued;
 
     long injectedDelayNanos;
     final DiskLatency disk = new DiskLatency();
@@ -132,6 +141,9 @@ final class ReplicationPace {
     if (idle || link.roundTripNanos == 0 || roundTripNanos < link.roundTripNanos) {
       link.roundTripNanos = roundTripNanos;
     }
+    link.shortestRoundTripNanos = Math.min(link.shortestRoundTripNanos, roundTripNanos);
+    link.heartbeatQueued =
+        roundTripNanos - link.shortestRoundTripNanos > linkTimeoutNanos / DELAY_DIVISOR;
   }
 
   void tick(long nowNanos) {
@@ -143,6 +155,7 @@ final class ReplicationPace {
         link.full.restart(backlog, base);
         link.brief.restart(backlog, base);
         link.bandwidth.restart();
+        link.shortestRoundTripNanos = Long.MAX_VALUE;
         link.waitingSinceNanos = nowNanos;
         link.session = follower.isProbing() ? NO_SESSION : follower.session();
       }
@@ -259,7 +272,8 @@ final class ReplicationPace {
     double inPeriod = (double) window.periodNanos / (window.periodNanos + link.gapNanos);
     long recentBytes =
         (long) (inPeriod * backlog.bytesBetween(window.acknowledged.oldThrough(), base));
-    long capacityBytes = Math.max(recentBytes, Math.max(estimatedBytes, window.proven.bytes()));
+    long provenBytes = link.heartbeatQueued ? 0 : window.proven.bytes();
+    long capacityBytes = Math.max(recentBytes, Math.max(estimatedBytes, provenBytes));
     return link.session == follower.session()
         && backlog.bytesBetween(base, sent) + bytes <= capacityBytes;
   }

@@ -122,6 +122,16 @@ final class IdleLinkTest {
   }
 
   @Test
+  void linkThatOtherTrafficFillsGetsNoBurstUntilItIsFreeAgain() {
+    prove(10);
+    cluster.heartbeatDelayNanos = LINK_TIMEOUT_NANOS / 10;
+    assertThat(burst(10, 1)).isOne();
+    cluster.heartbeatDelayNanos = 0;
+    deliverOnAWideLink();
+    assertThat(burst(10, 1)).isEqualTo(10);
+  }
+
+  @Test
   void newSessionHasProvenNothing() {
     prove(10);
     cluster.failLinkTo(0);
