@@ -40,7 +40,7 @@ final class SweepFlags {
 
   /** Six new nodes on two cores need about this long to compile their hot code. */
   private static final WarmUpPlan EXPERIMENT_WARMUP =
-      new WarmUpPlan(Duration.ofSeconds(20), false, QUICK_WARMUP);
+      new WarmUpPlan(Duration.ofSeconds(19), false, QUICK_WARMUP);
 
   /** A running cluster may be warm already, or new and slowed by its disks. */
   private static final WarmUpPlan RUNNING_EXPERIMENT_WARMUP =
