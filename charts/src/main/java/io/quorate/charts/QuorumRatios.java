@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * ran in the same cycle, so a drift of the machine's speed does not widen it.
  *
  * @param perSecond null in an open loop
+ * @param simultaneousP50 of the medians while all quorums wrote at once; null if they never did
  */
 public record QuorumRatios(
     Sweep.Load load,
@@ -18,7 +19,8 @@ public record QuorumRatios(
     Interval p50,
     Interval p95,
     Interval p99,
-    @Nullable Interval perSecond) {
+    @Nullable Interval perSecond,
+    @Nullable Interval simultaneousP50) {
 
   /** Refuses quorums in the wrong order. */
   public QuorumRatios {

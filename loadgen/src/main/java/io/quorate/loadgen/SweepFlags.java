@@ -38,13 +38,15 @@ final class SweepFlags {
   private static final Duration WARMUP = Duration.ofSeconds(5);
   private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
 
-  /** Six new nodes on two cores need about this long to compile their hot code. */
+  private static final Duration SIMULTANEOUS = Duration.ofSeconds(3);
+
+  /** Six new nodes on two cores compile most of their hot code in this time. */
   private static final WarmUpPlan EXPERIMENT_WARMUP =
-      new WarmUpPlan(Duration.ofSeconds(19), false, QUICK_WARMUP);
+      new WarmUpPlan(Duration.ofSeconds(12), false, QUICK_WARMUP, SIMULTANEOUS);
 
   /** A running cluster may be warm already, or new and slowed by its disks. */
   private static final WarmUpPlan RUNNING_EXPERIMENT_WARMUP =
-      new WarmUpPlan(Duration.ofSeconds(24), true, QUICK_WARMUP);
+      new WarmUpPlan(Duration.ofSeconds(24), true, QUICK_WARMUP, SIMULTANEOUS);
 
   /** With --topology, the default number of writes is what fits into this time, in steps of 100. */
   private static final double TOPOLOGY_SECONDS = 70;
