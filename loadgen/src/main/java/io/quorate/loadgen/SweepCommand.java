@@ -249,13 +249,14 @@ final class SweepCommand extends LoadCommand {
                 cluster,
                 FollowerUrls.DIRECT,
                 new RoundTripTracker(List.of()));
-        int status = new SweepRun(
-                new QuorateTarget(client, target, plan, settings.workload(), output),
-                plan,
-                directory,
-                commandLine(terminal),
-                output)
-            .run();
+        int status =
+            new SweepRun(
+                    new QuorateTarget(client, target, plan, settings.workload(), output),
+                    plan,
+                    directory,
+                    commandLine(terminal),
+                    output)
+                .run();
         // Their data is not kept, and a leader that stops spends seconds on finding a successor.
         cluster.nodes().forEach(NodeProcess::kill);
         return status;

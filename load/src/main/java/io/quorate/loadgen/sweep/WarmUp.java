@@ -31,8 +31,8 @@ final class WarmUp {
   private static final Duration TURN = Duration.ofMillis(100);
 
   /**
-   * A closed turn also ends after this many writes, as most measured blocks do. Java would otherwise
-   * compile the whole path of a request again at the end of the first block.
+   * A closed turn also ends after this many writes, as most measured blocks do. Java would
+   * otherwise compile the whole path of a request again at the end of the first block.
    */
   private static final long TURN_WRITES = 500;
 
