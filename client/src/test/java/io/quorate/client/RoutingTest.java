@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Transport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +130,24 @@ final class RoutingTest {
         .extracting(request -> request.header("Authorization"))
         .startsWith("Bearer old")
         .endsWith("Bearer new", "Bearer new", "Bearer new");
+  }
+
+  @Test
+  void routeThatOutlastsARefusedTokenIsUsedOnlyAfterTheTokenIsRead() throws Exception {
+    AtomicInteger reads = new AtomicInteger();
+    Credentials credentials = Credentials.NONE.withTokenSource(() -> "t" + reads.incrementAndGet());
+    try (Transport transport = new Transport(credentials)) {
+      Router router = new Router(transport, List.of(NodeUrl.parse(seed.url())));
+      router.leader(Duration.ofSeconds(10));
+      int readsBefore = reads.get();
+      credentials.expireToken();
+
+      if (router.knownLeader() == null) {
+        router.leader(Duration.ofSeconds(10));
+      }
+
+      assertThat(reads).hasValueGreaterThan(readsBefore);
+    }
   }
 
   @Test

@@ -154,7 +154,7 @@ public final class Router {
   /** What {@link #leader} would return without a search; null if it needs one. Never blocks. */
   public @Nullable Route knownLeader() {
     Route route = toLeader.get();
-    if (route == null) {
+    if (route == null || transport.credentials().awaitsToken()) {
       return null;
     }
     long nowNanos = System.nanoTime();
@@ -238,6 +238,8 @@ public final class Router {
     try {
       route = toLeader.get();
       if (route != null) {
+        // A refresh can restore the route after a refused token, which no search then reads again.
+        transport.credentials().token();
         return route;
       }
       LeaderSearch.Result result =

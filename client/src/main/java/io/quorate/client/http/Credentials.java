@@ -102,6 +102,11 @@ public final class Credentials {
     return token.expire();
   }
 
+  /** Whether a request must wait until {@link #token} has read the source. */
+  public boolean awaitsToken() {
+    return token.awaitsReading();
+  }
+
   /** As {@link #token}, for a thread that must not block. */
   String cachedToken() {
     return token.cached();

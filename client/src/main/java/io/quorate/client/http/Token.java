@@ -73,6 +73,11 @@ final class Token {
     return source != null;
   }
 
+  /** Whether the {@link #cached} token is of no use until {@link #current} has been called. */
+  boolean awaitsReading() {
+    return unusable && source != null;
+  }
+
   private boolean isExpired() {
     return System.nanoTime() - expiryNanos >= 0;
   }
