@@ -22,7 +22,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.ToolOutput;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

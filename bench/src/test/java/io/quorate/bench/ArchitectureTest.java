@@ -19,7 +19,7 @@ final class ArchitectureTest {
           .importPackages(
               "io.quorate.bench",
               "io.quorate.loadgen",
-              "io.quorate.checker",
+              "io.quorate.loadgen.grader",
               "io.quorate.command.process");
 
   /** The packages of each module, from the top down. */
@@ -37,22 +37,22 @@ final class ArchitectureTest {
               "io.quorate.bench.tools"),
           List.of(
               "io.quorate.loadgen",
-              "io.quorate.checker.external",
-              "io.quorate.loadgen.sweep",
-              "io.quorate.loadgen.sweep.quorate",
-              "io.quorate.loadgen.sweep.report",
-              "io.quorate.loadgen.sweep.progress",
-              "io.quorate.loadgen.sweep.store",
-              "io.quorate.loadgen.sweep.plan",
-              "io.quorate.loadgen.sweep.statistics",
-              "io.quorate.loadgen.cluster",
-              "io.quorate.loadgen.monitor",
-              "io.quorate.loadgen.load",
-              "io.quorate.loadgen.workload",
-              "io.quorate.loadgen.client",
-              "io.quorate.loadgen.flags",
+              "io.quorate.loadgen.grader.external",
+              "io.quorate.loadgen.engine.sweep",
+              "io.quorate.loadgen.engine.sweep.quorate",
+              "io.quorate.loadgen.engine.sweep.report",
+              "io.quorate.loadgen.engine.sweep.progress",
+              "io.quorate.loadgen.engine.sweep.store",
+              "io.quorate.loadgen.engine.sweep.plan",
+              "io.quorate.loadgen.engine.sweep.statistics",
+              "io.quorate.loadgen.engine.cluster",
+              "io.quorate.loadgen.engine.monitor",
+              "io.quorate.loadgen.engine.load",
+              "io.quorate.loadgen.engine.workload",
+              "io.quorate.loadgen.engine.client",
+              "io.quorate.loadgen.engine.flags",
               "io.quorate.command.process",
-              "io.quorate.checker.verdict"));
+              "io.quorate.loadgen.grader.verdict"));
 
   private static final ArchRule NOTHING_OF_THE_SERVER =
       noClasses()

@@ -6,6 +6,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.command.TextInput;
+import io.quorate.command.WriteCommand;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 

@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.cli.undo.ShellWords;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Revision;
@@ -8,7 +7,9 @@ import io.quorate.client.UnknownOutcomeException;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Screen;
+import io.quorate.command.ShellWords;
 import io.quorate.command.Terminal;
+import io.quorate.command.WriteCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

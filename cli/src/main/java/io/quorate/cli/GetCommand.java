@@ -6,6 +6,7 @@ import io.quorate.client.call.ErrorCodes;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Command;

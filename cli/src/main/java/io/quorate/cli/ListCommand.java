@@ -8,6 +8,7 @@ import io.quorate.client.Revision;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.client.ClusterStatus;
+import io.quorate.command.Formats;
 
 /** A node's state in the words of an operator instead of those of the replication protocol. */
 record NodeHealth(ClusterStatus.Node node) {

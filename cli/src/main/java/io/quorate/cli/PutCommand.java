@@ -6,6 +6,7 @@ import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.Terminal;
+import io.quorate.command.WriteCommand;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

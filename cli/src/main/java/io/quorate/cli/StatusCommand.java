@@ -6,6 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import io.quorate.command.table.Table;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import io.quorate.client.Watch;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;

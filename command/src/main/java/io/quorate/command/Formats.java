@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.KeyValue;

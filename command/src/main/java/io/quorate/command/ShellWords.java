@@ -1,6 +1,5 @@
-package io.quorate.cli.undo;
+package io.quorate.command;
 
-import io.quorate.cli.Formats;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -1,10 +1,6 @@
-package io.quorate.cli;
+package io.quorate.command;
 
 import io.quorate.client.WriteResult;
-import io.quorate.command.ClientCommand;
-import io.quorate.command.CommandException;
-import io.quorate.command.ExitStatus;
-import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
 

@@ -1,7 +1,6 @@
-package io.quorate.cli;
+package io.quorate.command;
 
 import io.quorate.client.Quorum;
-import io.quorate.command.QuorumOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;

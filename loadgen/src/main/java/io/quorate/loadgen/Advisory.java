@@ -2,9 +2,9 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Audit;
 import io.quorate.charts.EnumNames;
-import io.quorate.checker.verdict.Remedies;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.flags.Flags;
+import io.quorate.loadgen.grader.verdict.Remedies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

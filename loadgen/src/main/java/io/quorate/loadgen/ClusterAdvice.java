@@ -2,7 +2,7 @@ package io.quorate.loadgen;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.FileProblem;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.flags.Flags;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

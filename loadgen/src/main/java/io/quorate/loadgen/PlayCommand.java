@@ -2,8 +2,8 @@ package io.quorate.loadgen;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
-import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.cluster.DelayRange;
+import io.quorate.loadgen.engine.flags.Flags;
 import io.quorate.loadgen.play.Play;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
-import io.quorate.checker.compose.Folders;
-import io.quorate.checker.grade.Submission;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.compose.Folders;
+import io.quorate.loadgen.grader.grade.Submission;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,19 +1,19 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
-import io.quorate.checker.external.TargetFile;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.CommandCredentials;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.flags.Flags;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.sweep.plan.SweepPlan;
-import io.quorate.loadgen.sweep.plan.SweepSettings;
-import io.quorate.loadgen.sweep.plan.WarmUpPlan;
-import io.quorate.loadgen.sweep.progress.SweepOutput;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.flags.Flags;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
+import io.quorate.loadgen.engine.sweep.plan.SweepSettings;
+import io.quorate.loadgen.engine.sweep.plan.WarmUpPlan;
+import io.quorate.loadgen.engine.sweep.progress.SweepOutput;
+import io.quorate.loadgen.grader.external.TargetFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
-import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.engine.cluster.DelayRange;
 
 /**
  * The values of the flags that the user leaves out.

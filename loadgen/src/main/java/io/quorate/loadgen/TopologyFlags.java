@@ -2,9 +2,9 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.cluster.Topologies;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.cluster.DelayRange;
+import io.quorate.loadgen.engine.cluster.Topologies;
+import io.quorate.loadgen.engine.flags.Flags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

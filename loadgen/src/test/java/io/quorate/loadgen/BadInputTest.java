@@ -3,6 +3,7 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.LoopbackPort;
+import io.quorate.loadgen.engine.FakeNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

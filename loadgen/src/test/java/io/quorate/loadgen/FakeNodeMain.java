@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.loadgen.engine.FakeNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

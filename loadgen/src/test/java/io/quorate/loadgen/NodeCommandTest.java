@@ -2,7 +2,7 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.DelayRange;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.quorate.loadgen;
 import io.quorate.charts.Audit;
 import io.quorate.charts.Sweep;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

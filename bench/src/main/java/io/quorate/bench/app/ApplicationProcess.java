@@ -3,7 +3,7 @@ package io.quorate.bench.app;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.quorate.bench.app;
 
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.quorate.bench.app;
 import io.quorate.client.FencedLock;
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.quorate.bench.builds;
 
-import io.quorate.loadgen.sweep.statistics.Confidence;
+import io.quorate.loadgen.engine.sweep.statistics.Confidence;
 import java.util.Arrays;
 import java.util.List;
 

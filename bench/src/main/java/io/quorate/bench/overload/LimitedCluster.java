@@ -1,5 +1,8 @@
 package io.quorate.bench.overload;
 
+import io.quorate.bench.fixtures.HttpRequests;
+import io.quorate.bench.fixtures.RetryingClients;
+import io.quorate.bench.fixtures.SharedUplink;
 import io.quorate.bench.peers.EtcdCluster;
 import io.quorate.bench.peers.EtcdGrpcConnection;
 import io.quorate.bench.peers.KillableCluster;
@@ -9,12 +12,9 @@ import io.quorate.bench.peers.Network;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.cluster.SharedUplink;
-import io.quorate.loadgen.load.HttpRequests;
-import io.quorate.loadgen.load.RetryingClients;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.quorate.bench.overload;
 
+import io.quorate.bench.fixtures.RetryingClients;
+import io.quorate.bench.fixtures.SharedUplink;
 import io.quorate.bench.results.TableText;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
-import io.quorate.loadgen.cluster.SharedUplink;
-import io.quorate.loadgen.load.RetryingClients;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

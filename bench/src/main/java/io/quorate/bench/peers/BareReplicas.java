@@ -2,7 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

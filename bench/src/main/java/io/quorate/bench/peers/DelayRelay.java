@@ -12,7 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

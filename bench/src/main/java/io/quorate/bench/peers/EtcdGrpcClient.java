@@ -17,7 +17,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ToolOutput;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorate.bench.peers;
 
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import java.util.OptionalLong;
 
 /** The first confirmation of a write sent after a given time. One thread offers, any may read. */

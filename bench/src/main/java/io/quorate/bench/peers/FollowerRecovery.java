@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.peers.Follower.Contents;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.util.List;
 import java.util.stream.Stream;
 

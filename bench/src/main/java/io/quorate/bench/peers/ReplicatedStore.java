@@ -3,8 +3,8 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.List;
 

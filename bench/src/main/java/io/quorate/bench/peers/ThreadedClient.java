@@ -2,7 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorate.bench.peers;
 
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

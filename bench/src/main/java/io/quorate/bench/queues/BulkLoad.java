@@ -1,13 +1,13 @@
 package io.quorate.bench.queues;
 
+import io.quorate.bench.fixtures.HttpRequests;
+import io.quorate.bench.fixtures.RetryingClients;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.load.HttpRequests;
-import io.quorate.loadgen.load.RetryingClients;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;

@@ -1,10 +1,10 @@
 package io.quorate.bench.queues;
 
+import io.quorate.bench.fixtures.SharedUplink;
 import io.quorate.bench.peers.DelayRelay;
 import io.quorate.bench.peers.Network;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.SharedUplink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.bench.queues;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

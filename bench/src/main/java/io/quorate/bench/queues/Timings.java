@@ -1,6 +1,6 @@
 package io.quorate.bench.queues;
 
-import io.quorate.loadgen.sweep.statistics.Confidence;
+import io.quorate.loadgen.engine.sweep.statistics.Confidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -20,7 +20,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Tool;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;

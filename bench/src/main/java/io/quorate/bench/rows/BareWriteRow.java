@@ -9,7 +9,7 @@ import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.util.Set;
 
 /**

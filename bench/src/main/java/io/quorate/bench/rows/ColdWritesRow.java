@@ -9,8 +9,8 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.time.Duration;
 import java.util.Set;
 

@@ -10,7 +10,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.util.Locale;
 import java.util.Set;
 

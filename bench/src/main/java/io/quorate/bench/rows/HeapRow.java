@@ -10,7 +10,7 @@ import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Tool;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

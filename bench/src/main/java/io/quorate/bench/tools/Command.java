@@ -2,7 +2,7 @@ package io.quorate.bench.tools;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

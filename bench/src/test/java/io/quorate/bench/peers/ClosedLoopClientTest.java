@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -21,7 +21,7 @@ import io.netty.handler.codec.http2.Http2Frame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

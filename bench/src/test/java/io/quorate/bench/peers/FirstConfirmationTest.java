@@ -2,7 +2,7 @@ package io.quorate.bench.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import org.junit.jupiter.api.Test;
 
 final class FirstConfirmationTest {

@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.bench.peers.Follower.Contents;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.quorate.bench.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.quorate.cli.inspect;
 
-import io.quorate.cli.Formats;
 import io.quorate.client.http.JsonObject;
+import io.quorate.command.Formats;
 import io.quorate.command.table.Table;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.quorate.cli.inspect;
 
-import io.quorate.cli.undo.ShellWords;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
+import io.quorate.command.ShellWords;
 import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.quorate.cli.inspect;
 
-import io.quorate.cli.Formats;
 import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import io.quorate.command.table.Table;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.quorate.cli.inspect;
 
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.cli.Formats;
+import io.quorate.admin.backup.cluster.ClusterException;
 import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.NodeReport;
@@ -15,6 +14,7 @@ import io.quorate.client.http.Transport;
 import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
 package io.quorate.cli.inspect;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.cli.Formats;
 import io.quorate.cli.inspect.UsageTotals.Item;
 import io.quorate.cli.inspect.UsageTotals.Size;
+import io.quorate.command.Formats;
 import io.quorate.command.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;

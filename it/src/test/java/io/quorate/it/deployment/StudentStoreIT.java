@@ -3,11 +3,11 @@ package io.quorate.it.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.checker.grade.Submission;
 import io.quorate.it.support.container.ContainerEngine;
 import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
+import io.quorate.loadgen.grader.grade.Submission;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,16 +2,16 @@ package io.quorate.it.strain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.fixtures.HttpRequests;
+import io.quorate.bench.fixtures.RetryingClients;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.load.HttpRequests;
-import io.quorate.loadgen.load.RetryingClients;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

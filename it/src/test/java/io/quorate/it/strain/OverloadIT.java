@@ -3,6 +3,7 @@ package io.quorate.it.strain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.bench.fixtures.RetryingClients;
 import io.quorate.it.Nodes;
 import io.quorate.it.strain.OverloadedCluster.Resource;
 import io.quorate.it.support.cluster.Cluster;
@@ -10,7 +11,6 @@ import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import io.quorate.loadgen.load.RetryingClients;
 import io.quorate.replication.api.HealthProblem;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.it.strain;
 
+import io.quorate.bench.fixtures.SharedUplink;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
@@ -7,7 +8,6 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.ClusterView;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.process.ProcessNode;
-import io.quorate.loadgen.cluster.SharedUplink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.client.http.Threads;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.Revision;
-import io.quorate.loadgen.FakeNode;
-import io.quorate.loadgen.FakeNode.StoredValue;
-import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.engine.FakeNode;
+import io.quorate.loadgen.engine.FakeNode.StoredValue;
+import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.admin;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.follow.Reporter;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.follow.Reporter;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;

@@ -1,8 +1,8 @@
 package io.quorate.admin;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.follow.Recorder;
-import io.quorate.backup.follow.Reporter;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.follow.Recorder;
+import io.quorate.admin.backup.follow.Reporter;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.log.directory.DataDirectory;

@@ -1,13 +1,13 @@
 package io.quorate.admin;
 
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.past.Moment;
-import io.quorate.backup.past.MomentParser;
-import io.quorate.backup.past.PastCluster;
-import io.quorate.backup.past.PastState;
-import io.quorate.backup.past.StateSnapshot;
-import io.quorate.backup.past.Timeline;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.past.Moment;
+import io.quorate.admin.backup.past.MomentParser;
+import io.quorate.admin.backup.past.PastCluster;
+import io.quorate.admin.backup.past.PastState;
+import io.quorate.admin.backup.past.StateSnapshot;
+import io.quorate.admin.backup.past.Timeline;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.JsonOption;

@@ -1,8 +1,8 @@
 package io.quorate.admin;
 
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.past.FolderCheck;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.past.FolderCheck;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +14,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.node.NodeRuntime;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.quorate.it.support.util;
 
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen;
+package io.quorate.loadgen.engine;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.charts.json.Json;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.engine.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen;
+package io.quorate.loadgen.engine;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.Commands;
-import io.quorate.loadgen.FakeNode;
+import io.quorate.loadgen.engine.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

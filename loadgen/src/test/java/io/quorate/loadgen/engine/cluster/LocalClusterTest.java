@@ -1,4 +1,4 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,10 +8,10 @@ import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.FakeNodeMain;
 import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StatusReader;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

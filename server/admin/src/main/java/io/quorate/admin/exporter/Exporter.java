@@ -1,13 +1,13 @@
-package io.quorate.cli.exporter;
+package io.quorate.admin.exporter;
 
-import io.quorate.backup.cluster.BackgroundWatch;
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.LeaderStatus;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.cluster.WritesGoneException;
-import io.quorate.cli.importer.DumpEntry;
-import io.quorate.cli.importer.Spool;
+import io.quorate.admin.backup.cluster.BackgroundWatch;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.LeaderStatus;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.cluster.WritesGoneException;
+import io.quorate.admin.importer.DumpEntry;
+import io.quorate.admin.importer.Spool;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Page;
 import io.quorate.client.QuorateClient;

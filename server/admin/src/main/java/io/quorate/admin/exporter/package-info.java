@@ -1,5 +1,5 @@
 /** Reads the keys of a running cluster as they were at one moment, for {@code quorate export}. */
 @NullMarked
-package io.quorate.cli.exporter;
+package io.quorate.admin.exporter;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.Operation;

@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import io.quorate.command.CommandException;
 import java.io.IOException;

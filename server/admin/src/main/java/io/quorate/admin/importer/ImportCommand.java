@@ -1,16 +1,12 @@
-package io.quorate.cli;
+package io.quorate.admin.importer;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.cli.importer.DumpFormat;
-import io.quorate.cli.importer.DumpParser;
-import io.quorate.cli.importer.Importer;
-import io.quorate.cli.importer.Spool;
-import io.quorate.cli.importer.Tally;
+import io.quorate.admin.backup.cluster.Cluster;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
+import io.quorate.command.WriteCommand;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

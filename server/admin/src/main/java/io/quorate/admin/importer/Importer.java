@@ -1,6 +1,6 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
-import io.quorate.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.Cluster;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Quorum;

@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;

@@ -1,10 +1,10 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
-import io.quorate.backup.cluster.BackgroundWatch;
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.cluster.WritesGoneException;
+import io.quorate.admin.backup.cluster.BackgroundWatch;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.cluster.WritesGoneException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RejectedException;
 import io.quorate.client.Revision;

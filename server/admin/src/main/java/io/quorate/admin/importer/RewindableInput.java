@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.cli.Formats;
+import io.quorate.command.Formats;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.EnumMap;

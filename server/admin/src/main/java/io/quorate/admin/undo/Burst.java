@@ -1,6 +1,6 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.cli.undo.History.Row;
+import io.quorate.admin.undo.History.Row;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;

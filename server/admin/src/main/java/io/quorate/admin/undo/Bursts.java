@@ -1,6 +1,6 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.cli.undo.History.Row;
+import io.quorate.admin.undo.History.Row;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,14 +1,14 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.Marks;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.past.PastState;
-import io.quorate.backup.past.Run;
-import io.quorate.backup.past.Timeline;
-import io.quorate.backup.past.Times;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Marks;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.past.PastState;
+import io.quorate.admin.backup.past.Run;
+import io.quorate.admin.backup.past.Timeline;
+import io.quorate.admin.backup.past.Times;
 import io.quorate.command.CommandException;
 import io.quorate.command.Progress;
 import io.quorate.core.data.Key;

@@ -1,10 +1,10 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.past.Timeline;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.past.Timeline;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;

@@ -1,8 +1,8 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.past.Times;
-import io.quorate.cli.Formats;
-import io.quorate.cli.undo.History.Row;
+import io.quorate.admin.backup.past.Times;
+import io.quorate.admin.undo.History.Row;
+import io.quorate.command.Formats;
 import io.quorate.command.Progress;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Mutation;

@@ -1,4 +1,4 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import io.quorate.client.KeyValue;
 import io.quorate.command.CommandException;

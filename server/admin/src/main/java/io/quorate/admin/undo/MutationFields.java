@@ -1,7 +1,7 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.cli.Formats;
+import io.quorate.command.Formats;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Mutation;
 import java.io.IOException;

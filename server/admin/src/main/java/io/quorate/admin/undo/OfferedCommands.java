@@ -1,6 +1,7 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.cluster.Selection;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.command.ShellWords;
 import io.quorate.core.data.Revision;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.past.Timeline;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.past.Timeline;
 import io.quorate.command.ClientCommand;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;

@@ -1,6 +1,6 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.past.PastState;
+import io.quorate.admin.backup.past.PastState;
 import io.quorate.client.KeyValue;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Attributes;

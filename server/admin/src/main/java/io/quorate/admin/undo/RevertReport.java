@@ -1,7 +1,7 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.cli.Formats;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.Formats;
 import io.quorate.command.Progress;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;

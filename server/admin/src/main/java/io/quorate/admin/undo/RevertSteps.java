@@ -1,8 +1,8 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.past.Run;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.past.Run;
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;

@@ -1,4 +1,4 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;

@@ -1,5 +1,5 @@
 /** The commands that show earlier values, and put them back. */
 @NullMarked
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.cli.importer;
+package io.quorate.admin.importer;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.undo.History.Row;
+import io.quorate.admin.undo.History.Row;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;

@@ -1,8 +1,8 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.undo.Store.Run;
+import io.quorate.admin.undo.Store.Run;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import java.nio.file.Path;

@@ -1,15 +1,16 @@
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.importer.DumpMarkers;
-import io.quorate.cli.undo.Store.Run;
+import io.quorate.admin.importer.DumpMarkers;
+import io.quorate.admin.undo.Store.Run;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quorum;
 import io.quorate.client.Revision;
 import io.quorate.command.ExitStatus;
+import io.quorate.command.ShellWords;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.cli.undo;
+package io.quorate.admin.undo;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import java.io.PrintStream;
 import java.util.List;

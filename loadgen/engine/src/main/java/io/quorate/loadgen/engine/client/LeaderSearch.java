@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import io.quorate.client.cluster.LeaderSearch.Result;
 import io.quorate.client.cluster.NodeReport;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;

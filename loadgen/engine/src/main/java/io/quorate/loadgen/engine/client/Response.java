@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.json.Json;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import java.time.Duration;
 import java.util.List;

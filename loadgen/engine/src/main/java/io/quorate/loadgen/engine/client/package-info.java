@@ -1,5 +1,5 @@
 /** The HTTP client, the status of nodes, and the search for the leader. */
 @NullMarked
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import org.jspecify.annotations.NullMarked;

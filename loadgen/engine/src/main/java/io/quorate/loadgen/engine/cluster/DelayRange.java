@@ -1,9 +1,9 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.flags.Flags;
 import org.jspecify.annotations.Nullable;
 
 /** The minimum and maximum injected delay of a local cluster, milliseconds. */

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -9,10 +9,10 @@ import io.quorate.charts.json.MayBeAbsent;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LeaderSearch;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.client.Response;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

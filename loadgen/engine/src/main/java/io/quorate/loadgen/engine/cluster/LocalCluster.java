@@ -1,13 +1,13 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.FileProblem;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StatusReader;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

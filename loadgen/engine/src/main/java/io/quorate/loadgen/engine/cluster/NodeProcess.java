@@ -1,10 +1,10 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.FileProblem;

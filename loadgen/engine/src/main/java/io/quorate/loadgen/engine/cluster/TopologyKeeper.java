@@ -1,14 +1,14 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LeaderSearch;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.client.StatusReader;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

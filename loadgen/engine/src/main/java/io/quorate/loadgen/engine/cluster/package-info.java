@@ -1,5 +1,5 @@
 /** Nodes started as processes of this machine. */
 @NullMarked
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import org.jspecify.annotations.NullMarked;

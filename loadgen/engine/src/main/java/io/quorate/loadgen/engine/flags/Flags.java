@@ -1,4 +1,4 @@
-package io.quorate.loadgen.flags;
+package io.quorate.loadgen.engine.flags;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.command.CommandException;

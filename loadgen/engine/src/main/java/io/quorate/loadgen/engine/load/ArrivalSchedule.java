@@ -1,4 +1,4 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.quorate.charts.Sweep;
 

@@ -1,7 +1,7 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.channel.EventLoop;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

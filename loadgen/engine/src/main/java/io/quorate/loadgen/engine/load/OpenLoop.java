@@ -1,8 +1,8 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.channel.EventLoop;
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
 import org.jspecify.annotations.Nullable;
 
 /** How a load talks to a store. Called on the event loop. */

@@ -1,13 +1,13 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 /**
  * Whether an open loop's requests completed at the scheduled rate, within 1 %. If the nodes'

@@ -1,13 +1,13 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.channel.EventLoop;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 /**
  * How long requests have been sent without any success. The time starts again with every success,

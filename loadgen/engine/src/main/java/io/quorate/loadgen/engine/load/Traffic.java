@@ -1,14 +1,14 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.workload.Mix;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.workload.Mix;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

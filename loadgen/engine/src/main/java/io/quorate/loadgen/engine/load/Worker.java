@@ -1,10 +1,10 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.workload.Workload;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

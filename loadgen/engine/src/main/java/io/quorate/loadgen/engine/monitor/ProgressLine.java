@@ -1,4 +1,4 @@
-package io.quorate.loadgen.monitor;
+package io.quorate.loadgen.engine.monitor;
 
 import io.quorate.command.Screen;
 import java.io.OutputStream;

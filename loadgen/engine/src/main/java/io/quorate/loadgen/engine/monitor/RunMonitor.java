@@ -1,9 +1,9 @@
-package io.quorate.loadgen.monitor;
+package io.quorate.loadgen.engine.monitor;
 
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.RunResult;
-import io.quorate.loadgen.load.StallTimer;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.RunResult;
+import io.quorate.loadgen.engine.load.StallTimer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

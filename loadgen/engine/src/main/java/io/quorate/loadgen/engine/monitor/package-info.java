@@ -1,5 +1,5 @@
 /** Waits for a running load, and shows its progress on a terminal. */
 @NullMarked
-package io.quorate.loadgen.monitor;
+package io.quorate.loadgen.engine.monitor;
 
 import org.jspecify.annotations.NullMarked;

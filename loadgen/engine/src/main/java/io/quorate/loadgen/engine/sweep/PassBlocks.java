@@ -1,14 +1,14 @@
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.Recording;
-import io.quorate.loadgen.load.ResumableSchedule;
-import io.quorate.loadgen.load.RunResult;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.sweep.progress.RunLine;
-import io.quorate.loadgen.sweep.report.PassOutcome;
-import io.quorate.loadgen.sweep.statistics.Block;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.load.Recording;
+import io.quorate.loadgen.engine.load.ResumableSchedule;
+import io.quorate.loadgen.engine.load.RunResult;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.sweep.progress.RunLine;
+import io.quorate.loadgen.engine.sweep.report.PassOutcome;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.RunResult;
-import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.sweep.plan.SweepSettings;
-import io.quorate.loadgen.sweep.statistics.Block;
-import io.quorate.loadgen.sweep.store.SweepTarget;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.load.RunResult;
+import io.quorate.loadgen.engine.load.Traffic;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.sweep.plan.SweepSettings;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.store.SweepTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
 import java.util.ArrayDeque;
 import java.util.Collections;

@@ -1,5 +1,5 @@
 /** Runs a sweep over the write quorums: the warm-up, then the passes in interleaved blocks. */
 @NullMarked
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
 import org.jspecify.annotations.NullMarked;

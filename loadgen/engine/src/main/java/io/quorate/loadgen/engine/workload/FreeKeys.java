@@ -1,13 +1,13 @@
-package io.quorate.loadgen.workload;
+package io.quorate.loadgen.engine.workload;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

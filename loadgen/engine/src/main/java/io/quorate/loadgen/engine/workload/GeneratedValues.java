@@ -1,4 +1,4 @@
-package io.quorate.loadgen.workload;
+package io.quorate.loadgen.engine.workload;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.workload;
+package io.quorate.loadgen.engine.workload;
 
 import io.quorate.client.Revision;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.FakeNode;
+import io.quorate.loadgen.engine.FakeNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

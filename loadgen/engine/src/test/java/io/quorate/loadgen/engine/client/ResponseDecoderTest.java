@@ -1,4 +1,4 @@
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

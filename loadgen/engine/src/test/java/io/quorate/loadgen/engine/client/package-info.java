@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.client;
+package io.quorate.loadgen.engine.client;
 
 import org.jspecify.annotations.NullMarked;

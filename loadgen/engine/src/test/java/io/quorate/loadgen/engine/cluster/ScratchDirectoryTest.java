@@ -1,4 +1,4 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.engine.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.LoopbackPort;
-import io.quorate.loadgen.FakeNode;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.workload.Mix;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.FakeNode;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.workload.Mix;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

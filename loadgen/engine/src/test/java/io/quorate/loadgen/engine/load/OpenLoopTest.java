@@ -1,9 +1,9 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.quorate.loadgen.client.SimulatedNode;
+import io.quorate.loadgen.engine.client.SimulatedNode;
 import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;

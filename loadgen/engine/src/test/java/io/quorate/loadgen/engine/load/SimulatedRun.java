@@ -1,10 +1,10 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.SimulatedNode;
-import io.quorate.loadgen.workload.Mix;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.SimulatedNode;
+import io.quorate.loadgen.engine.workload.Mix;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.FakeNode;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.FakeNode;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

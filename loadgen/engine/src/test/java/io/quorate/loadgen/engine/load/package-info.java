@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.load;
+package io.quorate.loadgen.engine.load;
 
 import org.jspecify.annotations.NullMarked;

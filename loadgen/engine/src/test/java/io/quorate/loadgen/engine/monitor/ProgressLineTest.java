@@ -1,4 +1,4 @@
-package io.quorate.loadgen.monitor;
+package io.quorate.loadgen.engine.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.monitor;
+package io.quorate.loadgen.engine.monitor;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep;
+package io.quorate.loadgen.engine.sweep;
 
 import org.jspecify.annotations.NullMarked;

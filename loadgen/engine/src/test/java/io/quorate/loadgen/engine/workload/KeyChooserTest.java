@@ -1,4 +1,4 @@
-package io.quorate.loadgen.workload;
+package io.quorate.loadgen.engine.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.workload;
+package io.quorate.loadgen.engine.workload;
 
 import org.jspecify.annotations.NullMarked;

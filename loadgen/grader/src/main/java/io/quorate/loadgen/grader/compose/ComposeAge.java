@@ -1,9 +1,9 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.json.Json;
-import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.external.SettingsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.CommandTemplate;
-import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.external.CommandTemplate;
+import io.quorate.loadgen.grader.external.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

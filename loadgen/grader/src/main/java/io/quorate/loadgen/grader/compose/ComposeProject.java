@@ -1,9 +1,9 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

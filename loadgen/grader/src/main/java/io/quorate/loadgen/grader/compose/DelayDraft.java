@@ -1,7 +1,7 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.Corrections;
-import io.quorate.checker.verdict.Guess;
+import io.quorate.loadgen.grader.external.Corrections;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

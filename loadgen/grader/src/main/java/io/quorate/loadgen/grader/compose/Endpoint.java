@@ -1,4 +1,4 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import io.quorate.client.http.NodeUrl;
 import java.util.List;

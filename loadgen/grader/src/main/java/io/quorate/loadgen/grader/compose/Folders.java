@@ -1,4 +1,4 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

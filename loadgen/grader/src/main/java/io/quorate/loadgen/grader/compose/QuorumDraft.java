@@ -1,8 +1,8 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.Corrections;
-import io.quorate.checker.verdict.Guess;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.external.Corrections;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

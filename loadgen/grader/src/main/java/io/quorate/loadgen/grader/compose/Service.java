@@ -1,6 +1,6 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.CommandTemplate;
+import io.quorate.loadgen.grader.external.CommandTemplate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import java.util.BitSet;
 import org.yaml.snakeyaml.reader.StreamReader;

@@ -1,11 +1,11 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.Corrections;
-import io.quorate.checker.external.RouteFinder;
-import io.quorate.checker.external.TargetFile;
-import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.external.Corrections;
+import io.quorate.loadgen.grader.external.RouteFinder;
+import io.quorate.loadgen.grader.external.TargetFile;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.json.Json;
-import io.quorate.checker.external.Corrections;
-import io.quorate.checker.verdict.Guess;
+import io.quorate.loadgen.grader.external.Corrections;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
-import io.quorate.checker.external.SettingsFile;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.external.SettingsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

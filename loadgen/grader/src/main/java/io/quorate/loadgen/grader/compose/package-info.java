@@ -1,5 +1,5 @@
 /** Derives a target file from a student's Compose file. */
 @NullMarked
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

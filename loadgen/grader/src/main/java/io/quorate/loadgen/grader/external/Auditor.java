@@ -1,12 +1,12 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.AgreementCheck;
-import io.quorate.checker.verdict.ConcurrencyCheck;
-import io.quorate.checker.verdict.Evidence;
-import io.quorate.checker.verdict.KeyLog;
-import io.quorate.checker.verdict.Probe;
-import io.quorate.checker.verdict.Snapshot;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.grader.verdict.AgreementCheck;
+import io.quorate.loadgen.grader.verdict.ConcurrencyCheck;
+import io.quorate.loadgen.grader.verdict.Evidence;
+import io.quorate.loadgen.grader.verdict.KeyLog;
+import io.quorate.loadgen.grader.verdict.Probe;
+import io.quorate.loadgen.grader.verdict.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

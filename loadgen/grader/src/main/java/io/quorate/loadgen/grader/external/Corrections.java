@@ -1,8 +1,8 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.DeleteCheck;
-import io.quorate.checker.verdict.Evidence;
-import io.quorate.checker.verdict.Snapshot;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.grader.verdict.DeleteCheck;
+import io.quorate.loadgen.grader.verdict.Evidence;
+import io.quorate.loadgen.grader.verdict.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import java.time.Duration;
 import java.util.ArrayList;

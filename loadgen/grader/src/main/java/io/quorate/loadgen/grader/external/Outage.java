@@ -1,6 +1,6 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.OutageCheck;
+import io.quorate.loadgen.grader.verdict.OutageCheck;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

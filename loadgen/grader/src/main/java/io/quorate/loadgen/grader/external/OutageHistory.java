@@ -1,10 +1,10 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.quorate.charts.Audit;
-import io.quorate.checker.verdict.Evidence;
-import io.quorate.checker.verdict.OutageCheck;
 import io.quorate.command.Durations;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.grader.verdict.Evidence;
+import io.quorate.loadgen.grader.verdict.OutageCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

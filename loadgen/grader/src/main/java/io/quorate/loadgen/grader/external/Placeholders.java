@@ -1,4 +1,4 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import java.util.Map;
 import java.util.Set;

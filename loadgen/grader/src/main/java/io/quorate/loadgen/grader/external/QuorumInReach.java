@@ -1,7 +1,7 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.Availability;
-import io.quorate.checker.verdict.Evidence;
+import io.quorate.loadgen.grader.verdict.Availability;
+import io.quorate.loadgen.grader.verdict.Evidence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

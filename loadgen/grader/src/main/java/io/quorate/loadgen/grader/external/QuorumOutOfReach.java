@@ -1,8 +1,8 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.Evidence;
-import io.quorate.checker.verdict.OutageCheck;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.grader.verdict.Evidence;
+import io.quorate.loadgen.grader.verdict.OutageCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

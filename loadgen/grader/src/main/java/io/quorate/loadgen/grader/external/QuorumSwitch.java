@@ -1,7 +1,7 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.quorate.command.Durations;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.quorate.charts.json.Json;

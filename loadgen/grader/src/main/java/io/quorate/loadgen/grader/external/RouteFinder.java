@@ -1,13 +1,13 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.buffer.Unpooled;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.Probe;
+import io.quorate.loadgen.grader.verdict.Probe;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;

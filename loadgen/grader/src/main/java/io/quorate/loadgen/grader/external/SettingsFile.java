@@ -1,4 +1,4 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.TextInput;

@@ -1,7 +1,7 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.checker.verdict.KeyLog;
-import io.quorate.checker.verdict.Snapshot;
+import io.quorate.loadgen.grader.verdict.KeyLog;
+import io.quorate.loadgen.grader.verdict.Snapshot;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.netty.buffer.Unpooled;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.Durations;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

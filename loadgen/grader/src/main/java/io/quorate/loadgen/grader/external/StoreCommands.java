@@ -1,8 +1,8 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.quorate.command.Durations;
 import io.quorate.command.process.Launcher;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

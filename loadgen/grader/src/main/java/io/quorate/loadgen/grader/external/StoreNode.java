@@ -1,9 +1,9 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.sweep.store.MismatchCounter;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.sweep.store.MismatchCounter;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import org.jspecify.annotations.Nullable;
 
 /** The store does not do what its target file says, or the user has stopped the sweep. */

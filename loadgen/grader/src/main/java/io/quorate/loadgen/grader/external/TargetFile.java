@@ -1,11 +1,11 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.quorate.charts.Topology;
-import io.quorate.checker.verdict.Guess;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
-import io.quorate.loadgen.flags.Flags;
+import io.quorate.loadgen.engine.flags.Flags;
+import io.quorate.loadgen.grader.verdict.Guess;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

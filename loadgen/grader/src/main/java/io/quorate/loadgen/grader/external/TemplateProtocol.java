@@ -1,13 +1,13 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.checker.verdict.KeyLog;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.load.Protocol;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.load.Protocol;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
+import io.quorate.loadgen.grader.verdict.KeyLog;
 import java.util.DoubleSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

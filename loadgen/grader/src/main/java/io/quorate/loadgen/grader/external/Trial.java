@@ -1,9 +1,9 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.checker.verdict.Snapshot;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.grader.verdict.Snapshot;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;

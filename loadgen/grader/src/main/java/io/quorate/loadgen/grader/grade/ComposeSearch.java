@@ -1,9 +1,9 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
-import io.quorate.checker.compose.ComposeProject;
-import io.quorate.checker.compose.StoreSigns;
-import io.quorate.checker.compose.TargetDraft;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.compose.ComposeProject;
+import io.quorate.loadgen.grader.compose.StoreSigns;
+import io.quorate.loadgen.grader.compose.TargetDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,10 +1,10 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.checker.compose.Folders;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.grader.compose.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,9 +1,9 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.checker.compose.Folders;
-import io.quorate.checker.compose.SourceCheck;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.grader.compose.Folders;
+import io.quorate.loadgen.grader.compose.SourceCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

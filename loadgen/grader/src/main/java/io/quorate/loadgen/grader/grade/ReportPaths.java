@@ -1,4 +1,4 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -1,10 +1,10 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import io.quorate.charts.file.SweepFile;
 import io.quorate.command.CommandException;
 import io.quorate.command.SavedFile;
-import io.quorate.loadgen.cluster.ScratchDirectory;
-import io.quorate.loadgen.sweep.report.SweepDirectory;
+import io.quorate.loadgen.engine.cluster.ScratchDirectory;
+import io.quorate.loadgen.engine.sweep.report.SweepDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,5 @@
 /** Runs a student's Compose project apart from its folder, and from all other projects. */
 @NullMarked
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.checker.verdict;
+package io.quorate.loadgen.grader.verdict;
 
 import java.util.ArrayList;
 import java.util.Collections;

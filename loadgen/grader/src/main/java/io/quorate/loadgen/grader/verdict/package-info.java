@@ -1,5 +1,5 @@
 /** Judges what was observed of another store. No I/O and no clock. */
 @NullMarked
-package io.quorate.checker.verdict;
+package io.quorate.loadgen.grader.verdict;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,10 +1,10 @@
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.checker.external.Corrections;
-import io.quorate.checker.external.TargetFile;
+import io.quorate.loadgen.grader.external.Corrections;
+import io.quorate.loadgen.grader.external.TargetFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.checker.compose;
+package io.quorate.loadgen.grader.compose;
 
 import org.jspecify.annotations.NullMarked;

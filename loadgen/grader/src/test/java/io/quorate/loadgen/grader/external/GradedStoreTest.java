@@ -1,12 +1,12 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.engine.client.Response;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

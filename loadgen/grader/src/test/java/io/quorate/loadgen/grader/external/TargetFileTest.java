@@ -1,4 +1,4 @@
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.checker.external;
+package io.quorate.loadgen.grader.external;
 
 import org.jspecify.annotations.NullMarked;

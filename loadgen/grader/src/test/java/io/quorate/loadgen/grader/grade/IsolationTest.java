@@ -1,4 +1,4 @@
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.json.Json;
-import io.quorate.checker.compose.ComposeProgram;
 import io.quorate.command.SavedFile;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.grader.compose.ComposeProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

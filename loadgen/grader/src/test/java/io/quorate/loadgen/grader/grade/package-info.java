@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.checker.grade;
+package io.quorate.loadgen.grader.grade;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.quorate.checker.verdict;
+package io.quorate.loadgen.grader.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.checker.verdict.KeyLog.Outcome;
+import io.quorate.loadgen.grader.verdict.KeyLog.Outcome;
 import org.junit.jupiter.api.Test;
 
 final class KeyLogTest {

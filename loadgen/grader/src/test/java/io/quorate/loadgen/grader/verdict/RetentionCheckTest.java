@@ -1,4 +1,4 @@
-package io.quorate.checker.verdict;
+package io.quorate.loadgen.grader.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

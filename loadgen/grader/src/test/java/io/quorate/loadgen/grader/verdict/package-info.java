@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.checker.verdict;
+package io.quorate.loadgen.grader.verdict;
 
 import org.jspecify.annotations.NullMarked;

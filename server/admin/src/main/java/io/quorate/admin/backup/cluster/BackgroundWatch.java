@@ -1,4 +1,4 @@
-package io.quorate.backup.cluster;
+package io.quorate.admin.backup.cluster;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;

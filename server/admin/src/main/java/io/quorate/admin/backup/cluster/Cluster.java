@@ -1,8 +1,8 @@
-package io.quorate.backup.cluster;
+package io.quorate.admin.backup.cluster;
 
-import io.quorate.backup.cluster.ClusterException.Outlook;
-import io.quorate.backup.folder.Lineage;
-import io.quorate.backup.folder.Mark;
+import io.quorate.admin.backup.cluster.ClusterException.Outlook;
+import io.quorate.admin.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.Mark;
 import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.cluster.Router;

@@ -1,4 +1,4 @@
-package io.quorate.backup.cluster;
+package io.quorate.admin.backup.cluster;
 
 import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.http.Diagnosis;

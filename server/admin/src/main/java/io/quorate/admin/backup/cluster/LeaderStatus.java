@@ -1,6 +1,6 @@
-package io.quorate.backup.cluster;
+package io.quorate.admin.backup.cluster;
 
-import io.quorate.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Mark;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.core.data.Revision;
 

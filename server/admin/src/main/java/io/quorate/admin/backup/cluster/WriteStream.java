@@ -1,6 +1,6 @@
-package io.quorate.backup.cluster;
+package io.quorate.admin.backup.cluster;
 
-import io.quorate.backup.folder.WriteVisitor;
+import io.quorate.admin.backup.folder.WriteVisitor;
 import io.quorate.client.Event;
 import io.quorate.client.KeyValue;
 import io.quorate.client.http.NodeUrl;

@@ -1,4 +1,4 @@
-package io.quorate.backup.folder;
+package io.quorate.admin.backup.folder;
 
 import io.quorate.command.SavedFile;
 import io.quorate.core.data.Mutation;

@@ -1,4 +1,4 @@
-package io.quorate.backup.folder;
+package io.quorate.admin.backup.folder;
 
 import java.io.IOException;
 import java.nio.file.Files;

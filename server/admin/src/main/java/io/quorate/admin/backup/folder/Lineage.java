@@ -1,4 +1,4 @@
-package io.quorate.backup.folder;
+package io.quorate.admin.backup.folder;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.EpochState.Ancestor;

@@ -1,5 +1,5 @@
 /** The files of a continuous backup. */
 @NullMarked
-package io.quorate.backup.folder;
+package io.quorate.admin.backup.folder;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WritesFile;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.WritesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.folder.FileIdentity;
-import io.quorate.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.FileIdentity;
+import io.quorate.admin.backup.folder.FileNames;
 import io.quorate.command.CommandException;
 import io.quorate.command.SavedFile;
 import io.quorate.log.storage.FileFailure;

@@ -1,12 +1,12 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.folder.BlockWriter;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileHeader;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.Lineage;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.BlockWriter;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileHeader;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.RecordedRun;
 import io.quorate.command.SavedFile;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;

@@ -1,4 +1,4 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import io.quorate.log.DiskSpace;
 import io.quorate.log.LogSettings;

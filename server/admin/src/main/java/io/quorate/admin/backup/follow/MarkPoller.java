@@ -1,9 +1,9 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.LeaderStatus;
-import io.quorate.backup.cluster.WriteStream;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.LeaderStatus;
+import io.quorate.admin.backup.cluster.WriteStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

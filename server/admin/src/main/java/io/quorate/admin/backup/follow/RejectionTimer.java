@@ -1,6 +1,6 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.ClusterException;
 import io.quorate.command.CommandException;
 import java.time.Duration;
 

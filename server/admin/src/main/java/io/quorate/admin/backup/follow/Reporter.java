@@ -1,6 +1,6 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import io.quorate.backup.past.Times;
+import io.quorate.admin.backup.past.Times;
 import io.quorate.command.JsonOption;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Revision;

@@ -1,5 +1,5 @@
 /** Records a cluster's writes in a folder, and keeps that folder's bases. */
 @NullMarked
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import org.jspecify.annotations.NullMarked;

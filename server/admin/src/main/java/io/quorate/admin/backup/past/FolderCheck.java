@@ -1,13 +1,13 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.Marks;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WritesFile;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Marks;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.WritesFile;
 import io.quorate.command.Progress;
 import io.quorate.core.data.Revision;
 import java.io.IOException;

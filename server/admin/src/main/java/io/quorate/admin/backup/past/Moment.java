@@ -1,4 +1,4 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import io.quorate.core.data.Revision;
 import java.time.Instant;

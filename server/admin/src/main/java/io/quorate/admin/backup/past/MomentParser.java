@@ -1,4 +1,4 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;

@@ -1,13 +1,13 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.LeaderStatus;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.cluster.WriteStream;
-import io.quorate.backup.cluster.WritesGoneException;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.WriteVisitor;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.LeaderStatus;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.cluster.WriteStream;
+import io.quorate.admin.backup.cluster.WritesGoneException;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.WriteVisitor;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
 import java.io.IOException;

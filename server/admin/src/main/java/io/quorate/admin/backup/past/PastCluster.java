@@ -1,8 +1,8 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.RecordedRun;
 import io.quorate.core.data.Revision;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.UnsecuredStart;

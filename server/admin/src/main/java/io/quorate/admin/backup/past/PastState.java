@@ -1,10 +1,10 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.RecordedRun;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.RecordedRun;
 import io.quorate.command.CommandException;
 import io.quorate.command.Progress;
 import io.quorate.core.data.Key;

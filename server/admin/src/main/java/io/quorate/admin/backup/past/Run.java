@@ -1,9 +1,9 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WriteVisitor;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.WriteVisitor;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
 import java.io.IOException;

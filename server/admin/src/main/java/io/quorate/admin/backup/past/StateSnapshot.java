@@ -1,6 +1,6 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.RecordedRun;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.StateHead;

@@ -1,13 +1,13 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.Marks;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WritesFile;
-import io.quorate.backup.past.TimeSearch.Bounds;
-import io.quorate.backup.past.TimeSearch.Point;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Marks;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.WritesFile;
+import io.quorate.admin.backup.past.TimeSearch.Bounds;
+import io.quorate.admin.backup.past.TimeSearch.Point;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
 import java.time.ZoneId;

@@ -1,11 +1,11 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.FileHeader;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.folder.Marks;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.folder.WritesFile;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.FileHeader;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Marks;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.folder.WritesFile;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;

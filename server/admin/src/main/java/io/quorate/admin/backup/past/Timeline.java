@@ -1,15 +1,15 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.cluster.LeaderStatus;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.Lineage;
-import io.quorate.backup.folder.RecordedRun;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.cluster.LeaderStatus;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.RecordedRun;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.Revision;

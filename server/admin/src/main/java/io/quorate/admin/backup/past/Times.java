@@ -1,4 +1,4 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import java.time.Instant;
 import java.time.ZoneId;

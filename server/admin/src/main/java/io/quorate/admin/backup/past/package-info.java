@@ -1,5 +1,5 @@
 /** Rebuilds earlier states from a backup, and from the writes that the nodes still have. */
 @NullMarked
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import static io.quorate.backup.follow.RunningBackup.eventually;
+import static io.quorate.admin.backup.follow.RunningBackup.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import static io.quorate.backup.follow.ScriptedNode.PROBLEM;
+import static io.quorate.admin.backup.follow.ScriptedNode.PROBLEM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.cluster.ClusterException;
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
+import io.quorate.admin.backup.cluster.ClusterException;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Response;
 import io.quorate.command.CommandException;

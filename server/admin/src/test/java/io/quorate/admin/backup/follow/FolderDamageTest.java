@@ -1,10 +1,10 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileNames;
 import io.quorate.command.CommandException;
 import io.quorate.core.data.Revision;
 import io.quorate.log.storage.Checksum;

@@ -1,11 +1,11 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileNames;
 import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;

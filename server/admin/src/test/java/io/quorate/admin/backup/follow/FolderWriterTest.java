@@ -1,15 +1,15 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
-import static io.quorate.backup.follow.FolderWriter.BaseState.CONFIRMED;
-import static io.quorate.backup.follow.FolderWriter.BaseState.PENDING;
-import static io.quorate.backup.follow.FolderWriter.BaseState.UNUSABLE;
+import static io.quorate.admin.backup.follow.FolderWriter.BaseState.CONFIRMED;
+import static io.quorate.admin.backup.follow.FolderWriter.BaseState.PENDING;
+import static io.quorate.admin.backup.follow.FolderWriter.BaseState.UNUSABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.Lineage;
-import io.quorate.backup.folder.Mark;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.Mark;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

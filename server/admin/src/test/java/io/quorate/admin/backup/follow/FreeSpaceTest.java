@@ -1,8 +1,8 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.Catalog;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;

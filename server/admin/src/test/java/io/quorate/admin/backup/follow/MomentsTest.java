@@ -1,12 +1,12 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.past.FolderCheck;
-import io.quorate.backup.past.PastState;
-import io.quorate.backup.past.StateSnapshot;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.past.FolderCheck;
+import io.quorate.admin.backup.past.PastState;
+import io.quorate.admin.backup.past.StateSnapshot;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.snapshot.SnapshotFile;

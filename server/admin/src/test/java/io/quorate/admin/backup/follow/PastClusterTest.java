@@ -1,11 +1,11 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static io.quorate.log.storage.UnsecuredStart.ALLOW;
 import static io.quorate.log.storage.UnsecuredStart.REFUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.backup.past.PastCluster;
-import io.quorate.backup.past.StateSnapshot;
+import io.quorate.admin.backup.past.PastCluster;
+import io.quorate.admin.backup.past.StateSnapshot;
 import io.quorate.core.data.Revision;
 import io.quorate.log.snapshot.SnapshotFile;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.BaseFile;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.DamagedFileException;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.Lineage;
-import io.quorate.backup.folder.Mark;
-import io.quorate.backup.past.FolderCheck;
-import io.quorate.backup.past.Moment;
-import io.quorate.backup.past.PastState;
-import io.quorate.backup.past.Timeline;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.BaseFile;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.DamagedFileException;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.Mark;
+import io.quorate.admin.backup.past.FolderCheck;
+import io.quorate.admin.backup.past.Moment;
+import io.quorate.admin.backup.past.PastState;
+import io.quorate.admin.backup.past.Timeline;
 import io.quorate.command.CommandException;
 import io.quorate.command.Progress;
 import io.quorate.command.Terminal;

@@ -1,12 +1,12 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.folder.FileNames;
-import io.quorate.backup.folder.RecordedRun;
-import io.quorate.backup.past.FolderCheck;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.folder.FileNames;
+import io.quorate.admin.backup.folder.RecordedRun;
+import io.quorate.admin.backup.past.FolderCheck;
 import io.quorate.command.JsonOption;
 import java.nio.file.Files;
 import java.nio.file.Path;

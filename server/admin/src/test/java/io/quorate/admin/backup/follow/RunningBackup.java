@@ -1,16 +1,16 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.backup.cluster.Cluster;
-import io.quorate.backup.cluster.Selection;
-import io.quorate.backup.folder.Catalog;
-import io.quorate.backup.past.FolderCheck;
-import io.quorate.backup.past.Moment;
-import io.quorate.backup.past.PastState;
-import io.quorate.backup.past.Timeline;
+import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.backup.cluster.Selection;
+import io.quorate.admin.backup.folder.Catalog;
+import io.quorate.admin.backup.past.FolderCheck;
+import io.quorate.admin.backup.past.Moment;
+import io.quorate.admin.backup.past.PastState;
+import io.quorate.admin.backup.past.Timeline;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;

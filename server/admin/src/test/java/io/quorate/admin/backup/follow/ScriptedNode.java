@@ -1,10 +1,10 @@
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.backup.folder.Lineage;
+import io.quorate.admin.backup.folder.Lineage;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState.Ancestor;

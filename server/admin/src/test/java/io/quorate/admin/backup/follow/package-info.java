@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.backup.follow;
+package io.quorate.admin.backup.follow;
 
 import org.jspecify.annotations.NullMarked;

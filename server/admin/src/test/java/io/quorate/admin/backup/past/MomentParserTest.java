@@ -1,4 +1,4 @@
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

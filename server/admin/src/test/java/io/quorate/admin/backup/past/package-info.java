@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.backup.past;
+package io.quorate.admin.backup.past;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import io.quorate.charts.Interval;
-import io.quorate.loadgen.sweep.statistics.Block;
-import io.quorate.loadgen.sweep.statistics.Confidence;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.statistics.Confidence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.StalenessPrediction;
-import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.engine.load.Quota;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.Durations;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.workload.Mix;
-import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.workload.Mix;
+import io.quorate.loadgen.engine.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import java.time.Duration;
 

@@ -1,5 +1,5 @@
 /** What a sweep will measure: the settings, the passes, and how long they should take. */
 @NullMarked
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import org.jspecify.annotations.NullMarked;

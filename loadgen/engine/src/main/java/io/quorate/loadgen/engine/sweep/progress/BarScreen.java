@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
 import io.quorate.client.http.Threads;
 import io.quorate.command.Screen;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
 import java.util.Locale;
 import java.util.function.LongSupplier;

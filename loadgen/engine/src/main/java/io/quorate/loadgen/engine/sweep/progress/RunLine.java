@@ -1,8 +1,8 @@
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.Recording;
-import io.quorate.loadgen.sweep.statistics.Figures;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.Recording;
+import io.quorate.loadgen.engine.sweep.statistics.Figures;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 

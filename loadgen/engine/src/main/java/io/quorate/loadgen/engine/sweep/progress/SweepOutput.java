@@ -1,9 +1,9 @@
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
 import io.quorate.command.Screen;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.monitor.ProgressLine;
-import io.quorate.loadgen.sweep.plan.SweepPlan;
+import io.quorate.loadgen.engine.client.CommandContext;
+import io.quorate.loadgen.engine.monitor.ProgressLine;
+import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ObjDoubleConsumer;

@@ -1,5 +1,5 @@
 /** What a sweep prints while it runs. */
 @NullMarked
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.charts.Reordering;
 import java.util.ArrayList;

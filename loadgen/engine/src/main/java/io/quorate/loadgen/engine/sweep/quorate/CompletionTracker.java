@@ -1,8 +1,8 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.sweep.plan.Pass;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

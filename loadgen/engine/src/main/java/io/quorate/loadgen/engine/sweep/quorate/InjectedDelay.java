@@ -1,9 +1,9 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.cluster.LinkDelays;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;

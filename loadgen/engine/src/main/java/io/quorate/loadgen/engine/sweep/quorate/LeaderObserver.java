@@ -1,16 +1,16 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.sweep.plan.Pass;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.client.StatusReader;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

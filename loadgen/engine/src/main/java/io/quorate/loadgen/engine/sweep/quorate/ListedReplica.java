@@ -1,9 +1,9 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.sweep.store.MismatchCounter;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.sweep.store.MismatchCounter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,12 +1,12 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.FollowerUrls;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.cluster.LinkDelays;
-import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.engine.client.FollowerUrls;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.LeaderSearch;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.cluster.LinkDelays;
+import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,16 +1,16 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.LoadRequest;
-import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.LoadRequest;
+import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.loadgen.engine.client.Response;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.NodeStatus;
+import io.quorate.loadgen.engine.client.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

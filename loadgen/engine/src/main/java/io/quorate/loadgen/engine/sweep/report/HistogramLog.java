@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import io.quorate.command.SavedFile;
 import java.io.IOException;

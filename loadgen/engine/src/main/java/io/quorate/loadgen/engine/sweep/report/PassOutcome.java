@@ -1,8 +1,8 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

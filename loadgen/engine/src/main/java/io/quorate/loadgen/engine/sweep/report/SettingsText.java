@@ -1,14 +1,14 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.command.Resources;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.sweep.plan.SweepPlan;
-import io.quorate.loadgen.sweep.plan.SweepSettings;
-import io.quorate.loadgen.sweep.store.SweepTarget;
-import io.quorate.loadgen.workload.Workload;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
+import io.quorate.loadgen.engine.sweep.plan.SweepSettings;
+import io.quorate.loadgen.engine.sweep.store.SweepTarget;
+import io.quorate.loadgen.engine.workload.Workload;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.charts.Sweep;
@@ -9,7 +9,7 @@ import io.quorate.charts.report.Report;
 import io.quorate.command.CommandException;
 import io.quorate.command.FileProblem;
 import io.quorate.command.SavedFile;
-import io.quorate.loadgen.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
@@ -10,12 +10,12 @@ import io.quorate.charts.summary.ResidualTable;
 import io.quorate.charts.summary.StalenessTable;
 import io.quorate.charts.summary.ZoneTable;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.sweep.plan.SweepPlan;
-import io.quorate.loadgen.sweep.progress.SweepOutput;
-import io.quorate.loadgen.sweep.statistics.Block;
-import io.quorate.loadgen.sweep.store.MismatchCounter;
-import io.quorate.loadgen.sweep.store.SweepTarget;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
+import io.quorate.loadgen.engine.sweep.progress.SweepOutput;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.store.MismatchCounter;
+import io.quorate.loadgen.engine.sweep.store.SweepTarget;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

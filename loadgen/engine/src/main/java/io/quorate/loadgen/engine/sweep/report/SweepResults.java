@@ -1,15 +1,15 @@
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.QuorumRatios;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.sweep.plan.SweepSettings;
-import io.quorate.loadgen.sweep.statistics.Block;
-import io.quorate.loadgen.sweep.statistics.Confidence;
-import io.quorate.loadgen.sweep.statistics.Figures;
-import io.quorate.loadgen.sweep.statistics.PairedBlocks;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.sweep.plan.SweepSettings;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.statistics.Confidence;
+import io.quorate.loadgen.engine.sweep.statistics.Figures;
+import io.quorate.loadgen.engine.sweep.statistics.PairedBlocks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
-package io.quorate.loadgen.sweep.statistics;
+package io.quorate.loadgen.engine.sweep.statistics;
 
-import io.quorate.loadgen.load.Recording;
+import io.quorate.loadgen.engine.load.Recording;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;

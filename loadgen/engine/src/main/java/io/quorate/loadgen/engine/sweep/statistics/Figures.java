@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.statistics;
+package io.quorate.loadgen.engine.sweep.statistics;
 
 import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;

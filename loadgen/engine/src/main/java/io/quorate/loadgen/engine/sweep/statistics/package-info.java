@@ -1,5 +1,5 @@
 /** Percentiles and confidence intervals from the histograms of a pass. */
 @NullMarked
-package io.quorate.loadgen.sweep.statistics;
+package io.quorate.loadgen.engine.sweep.statistics;
 
 import org.jspecify.annotations.NullMarked;

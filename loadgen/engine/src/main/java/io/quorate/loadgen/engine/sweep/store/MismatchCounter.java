@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.store;
+package io.quorate.loadgen.engine.sweep.store;
 
 import io.quorate.charts.Mismatches;
 import io.quorate.client.http.Threads;

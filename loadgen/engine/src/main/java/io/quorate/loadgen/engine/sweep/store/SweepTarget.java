@@ -1,15 +1,15 @@
-package io.quorate.loadgen.sweep.store;
+package io.quorate.loadgen.engine.sweep.store;
 
 import io.quorate.charts.Audit;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.StalenessLoad;
-import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.sweep.plan.Pass;
-import io.quorate.loadgen.workload.Mix;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.StalenessLoad;
+import io.quorate.loadgen.engine.load.Traffic;
+import io.quorate.loadgen.engine.sweep.plan.Pass;
+import io.quorate.loadgen.engine.workload.Mix;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
 /** What a sweep needs from the store that it measures. */
 @NullMarked
-package io.quorate.loadgen.sweep.store;
+package io.quorate.loadgen.engine.sweep.store;
 
 import org.jspecify.annotations.NullMarked;

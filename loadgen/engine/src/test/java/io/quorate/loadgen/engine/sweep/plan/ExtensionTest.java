@@ -1,8 +1,8 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.sweep.statistics.Block;
+import io.quorate.loadgen.engine.sweep.statistics.Block;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;

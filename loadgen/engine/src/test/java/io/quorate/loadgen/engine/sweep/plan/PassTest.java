@@ -1,9 +1,9 @@
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.engine.load.Quota;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.plan;
+package io.quorate.loadgen.engine.sweep.plan;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.progress;
+package io.quorate.loadgen.engine.sweep.progress;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,12 +1,12 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.FakeNode;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.cluster.DelayRange;
-import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.engine.FakeNode;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.cluster.DelayRange;
+import io.quorate.loadgen.engine.cluster.LinkDelays;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

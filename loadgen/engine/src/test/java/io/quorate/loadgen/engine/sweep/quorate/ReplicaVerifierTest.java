@@ -1,19 +1,19 @@
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.Revision;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.FakeNode;
-import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.load.PassRecording;
-import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.Traffic;
-import io.quorate.loadgen.workload.Mix;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.FakeNode;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
+import io.quorate.loadgen.engine.load.PassRecording;
+import io.quorate.loadgen.engine.load.Quota;
+import io.quorate.loadgen.engine.load.Traffic;
+import io.quorate.loadgen.engine.workload.Mix;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

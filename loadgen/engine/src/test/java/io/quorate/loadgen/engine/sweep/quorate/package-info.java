@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.quorate;
+package io.quorate.loadgen.engine.sweep.quorate;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.report;
+package io.quorate.loadgen.engine.sweep.report;
 
 import org.jspecify.annotations.NullMarked;

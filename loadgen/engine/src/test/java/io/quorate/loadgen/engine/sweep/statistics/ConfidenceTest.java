@@ -1,4 +1,4 @@
-package io.quorate.loadgen.sweep.statistics;
+package io.quorate.loadgen.engine.sweep.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.statistics;
+package io.quorate.loadgen.engine.sweep.statistics;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package io.quorate.loadgen.sweep.store;
+package io.quorate.loadgen.engine.sweep.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Mismatches;
-import io.quorate.loadgen.workload.KeyChooser;
-import io.quorate.loadgen.workload.Workload;
-import io.quorate.loadgen.workload.WriteLog;
+import io.quorate.loadgen.engine.workload.KeyChooser;
+import io.quorate.loadgen.engine.workload.Workload;
+import io.quorate.loadgen.engine.workload.WriteLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorate.loadgen.sweep.store;
+package io.quorate.loadgen.engine.sweep.store;
 
 import org.jspecify.annotations.NullMarked;
