@@ -7,29 +7,34 @@ WORKDIR /build
 COPY .mvn .mvn/
 COPY pom.xml ./
 COPY it/pom.xml it/
+COPY bench/fixtures/pom.xml bench/fixtures/
 COPY testkit/pom.xml testkit/
-COPY core/pom.xml core/
-COPY storage/pom.xml storage/
+COPY server/core/pom.xml server/core/
+COPY server/storage/pom.xml server/storage/
+COPY server/node/pom.xml server/node/
+COPY server/admin/pom.xml server/admin/
 COPY client/pom.xml client/
 COPY command/pom.xml command/
 COPY server/pom.xml server/
 COPY charts/pom.xml charts/
-COPY load/pom.xml load/
-COPY checker/pom.xml checker/
+COPY loadgen/engine/pom.xml loadgen/engine/
+COPY loadgen/grader/pom.xml loadgen/grader/
 COPY loadgen/pom.xml loadgen/
 COPY cli/pom.xml cli/
-COPY core/src/main/java/io/quorate/core/package-info.java core/src/main/java/io/quorate/core/
+COPY server/core/src/main/java/io/quorate/core/package-info.java server/core/src/main/java/io/quorate/core/
 COPY client/src/main/module client/src/main/module
 RUN echo "fetching the libraries: a minute or two" && \
-    mvn -B -ntp -Dmaven.test.skip=true -DskipArchives -pl cli -am package && rm -r */target
-COPY core/src/main core/src/main
-COPY storage/src/main storage/src/main
+    mvn -B -ntp -Dmaven.test.skip=true -DskipArchives -pl cli -am package && rm -r */target */*/target
+COPY server/core/src/main server/core/src/main
+COPY server/storage/src/main server/storage/src/main
+COPY server/node/src/main server/node/src/main
+COPY server/admin/src/main server/admin/src/main
 COPY client/src/main client/src/main
 COPY command/src/main command/src/main
 COPY server/src/main server/src/main
 COPY charts/src/main charts/src/main
-COPY load/src/main load/src/main
-COPY checker/src/main checker/src/main
+COPY loadgen/engine/src/main loadgen/engine/src/main
+COPY loadgen/grader/src/main loadgen/grader/src/main
 COPY loadgen/src/main loadgen/src/main
 COPY cli/src/main cli/src/main
 COPY third-party third-party/

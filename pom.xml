@@ -10,17 +10,20 @@
   <description>A replicated key-value store over plain HTTP with a write quorum per write.</description>
 
   <modules>
-    <module>core</module>
-    <module>storage</module>
+    <module>server/core</module>
+    <module>server/storage</module>
+    <module>server/node</module>
+    <module>server/admin</module>
     <module>server</module>
     <module>client</module>
     <module>command</module>
     <module>testkit</module>
     <module>charts</module>
-    <module>load</module>
-    <module>checker</module>
+    <module>loadgen/engine</module>
+    <module>loadgen/grader</module>
     <module>loadgen</module>
     <module>cli</module>
+    <module>bench/fixtures</module>
     <module>it</module>
   </modules>
 
@@ -199,6 +202,16 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -236,17 +249,22 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>load</artifactId>
+        <artifactId>engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>checker</artifactId>
+        <artifactId>grader</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>loadgen</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

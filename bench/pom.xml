@@ -65,6 +65,10 @@
       <artifactId>loadgen</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fixtures</artifactId>
+    </dependency>
+    <dependency>
       <!-- Only for the JMH benchmarks. They are in the packages that they measure, to reach what is package-private. -->
       <groupId>io.quorate</groupId>
       <artifactId>server</artifactId>

@@ -31,7 +31,19 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>loadgen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

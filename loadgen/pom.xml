@@ -28,11 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>load</artifactId>
+      <artifactId>engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>checker</artifactId>
+      <artifactId>grader</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -57,7 +57,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>load</artifactId>
+      <artifactId>engine</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -10,7 +10,7 @@
 
   <artifactId>server</artifactId>
   <name>Quorate server</name>
-  <description>A node, leader or follower: the Netty shell around the core and the log, and the HTTP pipeline.</description>
+  <description>server.jar: the node and the operator's tools.</description>
 
   <properties>
     <main.class>io.quorate.node.Main</main.class>
@@ -19,72 +19,11 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>storage</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-all</artifactId>
-    </dependency>
-    <dependency>
-      <!-- BoringSSL. Where its native library does not load, nodes use Java's own TLS. -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>command</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Makes certificates. -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>storage</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
+      <artifactId>admin</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -92,11 +31,11 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
   <build>
+    <!-- Not target/classes: a build of an earlier release has left files there that would hide the node's. -->
+    <outputDirectory>${project.build.directory}/resources</outputDirectory>
     <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
       <!-- The licences of the libraries that this jar bundles in addition to the client's. -->
       <resource>
         <directory>../third-party</directory>

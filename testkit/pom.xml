@@ -20,7 +20,7 @@
     <dependency>
       <!-- Shaded into this jar, so applications inherit none of its libraries. -->
       <groupId>io.quorate</groupId>
-      <artifactId>server</artifactId>
+      <artifactId>node</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -79,7 +79,7 @@
             <includes>
               <include>io.quorate:core</include>
               <include>io.quorate:storage</include>
-              <include>io.quorate:server</include>
+              <include>io.quorate:node</include>
               <include>io.quorate:command</include>
               <include>io.netty:netty-buffer</include>
               <include>io.netty:netty-codec-base</include>
@@ -105,13 +105,6 @@
                 <exclude>META-INF/native-image/**</exclude>
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/io.netty.versions.properties</exclude>
-              </excludes>
-            </filter>
-            <filter>
-              <!-- Most of the server's libraries are not bundled. -->
-              <artifact>io.quorate:server</artifact>
-              <excludes>
-                <exclude>META-INF/third-party/**</exclude>
               </excludes>
             </filter>
           </filters>

@@ -9,10 +9,10 @@ const REPOSITORY = resolve("..");
 
 /** A playground serves both folders as one. */
 const SOURCES = [
-  "server/src/main/resources/io/quorate/http/page",
+  "server/node/src/main/resources/io/quorate/http/page",
   "loadgen/src/main/resources/io/quorate/loadgen/play",
 ];
-const TESTS = "server/src/test/js";
+const TESTS = "server/node/src/test/js";
 
 /** Modules without type annotations. All others are checked, so this list only shrinks. */
 const UNCHECKED = [

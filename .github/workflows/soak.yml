@@ -37,7 +37,7 @@ jobs:
         with:
           java: 25
       - run: >-
-          ./mvnw -B -ntp test -pl core -Dtest='SimulationTest#promisesHoldInEverySeed' -Dtest.excludedTags=
+          ./mvnw -B -ntp test -pl server/core -Dtest='SimulationTest#promisesHoldInEverySeed' -Dtest.excludedTags=
           -Dquorate.seeds=5000 -Dquorate.firstSeed=${{ matrix.first }}
 
   # Up to about two hours each. A mutant with a stale pin takes longer.
@@ -50,10 +50,10 @@ jobs:
         include:
           - name: mix-ups and log
             arguments: >-
-              test -pl storage -Dtest=MixUpSimulationTest,LogSimulationTest,CatchUpSimulationTest
+              test -pl server/storage -Dtest=MixUpSimulationTest,LogSimulationTest,CatchUpSimulationTest
               -Dquorate.mixUpSeeds=5000 -Dquorate.logSeeds=20000
           - name: mutants
-            arguments: test -pl storage -Dtest='*SimulationTest,RareMutantsTest' -Dquorate.mutant=all
+            arguments: test -pl server/storage -Dtest='*SimulationTest,RareMutantsTest' -Dquorate.mutant=all
           - name: verdicts
             arguments: test -pl loadgen -Dtest=TargetVerdictsTest,ProbeChecksTest -Dquorate.targetRuns=20
           - name: crashes

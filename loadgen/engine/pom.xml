@@ -6,9 +6,10 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>2.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>load</artifactId>
+  <artifactId>engine</artifactId>
   <name>Quorate load engine</name>
   <description>Generates load over HTTP, and runs the sweep of write quorums against any store.</description>
 

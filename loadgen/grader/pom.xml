@@ -6,16 +6,17 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>2.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>checker</artifactId>
-  <name>Quorate checker</name>
+  <artifactId>grader</artifactId>
+  <name>Quorate grader</name>
   <description>Runs experiments on another replicated store, and judges the evidence.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>load</artifactId>
+      <artifactId>engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

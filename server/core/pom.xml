@@ -6,6 +6,7 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>2.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>core</artifactId>
@@ -32,7 +33,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Fixtures and the mutant runner, for the server's tests. -->
+            <!-- Fixtures and the mutant runner, for the tests of storage and the node. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

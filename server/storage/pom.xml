@@ -6,6 +6,7 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>2.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>storage</artifactId>
@@ -37,7 +38,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Fixtures, for the server's tests. -->
+            <!-- Fixtures, for the tests of the node and admin. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

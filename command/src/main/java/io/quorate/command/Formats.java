@@ -26,7 +26,7 @@ public final class Formats {
    * Text for one cell of one line. Backslashes and control characters are escaped, as printf's %b
    * reads them.
    */
-  static String escaped(String text) {
+  public static String escaped(String text) {
     StringBuilder cell = new StringBuilder();
     for (int c : text.codePoints().toArray()) {
       switch (c) {
@@ -44,7 +44,7 @@ public final class Formats {
   }
 
   /** As {@link #escaped(String)}. All bytes of a value that is not UTF-8 are escaped. */
-  static String escaped(byte[] value) {
+  public static String escaped(byte[] value) {
     String text = utf8(value);
     return text == null ? hex(value) : escaped(text);
   }
@@ -78,7 +78,7 @@ public final class Formats {
   }
 
   /** Writes the fields of an entry, named as in the HTTP API. */
-  static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue) throws IOException {
+  public static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue) throws IOException {
     json.writeStringField("key", entry.key());
     if (withValue) {
       writeValue(json, entry.value());
@@ -109,7 +109,7 @@ public final class Formats {
     }
   }
 
-  static void writeRevision(JsonGenerator json, Revision revision) throws IOException {
+  public static void writeRevision(JsonGenerator json, Revision revision) throws IOException {
     json.writeStringField("revision", revision.toString());
     json.writeNumberField("epoch", revision.epoch());
     json.writeNumberField("version", revision.version());

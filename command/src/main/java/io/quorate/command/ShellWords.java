@@ -51,7 +51,7 @@ public final class ShellWords {
         .collect(Collectors.joining(" ", program + " " + name + " ", ""));
   }
 
-  static String quoted(String word) {
+  public static String quoted(String word) {
     if (PLAIN.matcher(word).matches()) {
       return word;
     }

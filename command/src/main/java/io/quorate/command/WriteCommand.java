@@ -5,11 +5,11 @@ import java.io.IOException;
 import picocli.CommandLine.Mixin;
 
 /** A command that writes. */
-abstract class WriteCommand extends ClientCommand {
+public abstract class WriteCommand extends ClientCommand {
   /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
   private static final int MAX_INPUT_BYTES = 16 << 20;
 
-  @Mixin WriteQuorumOptions quorum = new WriteQuorumOptions();
+  @Mixin protected WriteQuorumOptions quorum = new WriteQuorumOptions();
 
   /** A write is applied before its result is printed. */
   @Override
@@ -17,7 +17,7 @@ abstract class WriteCommand extends ClientCommand {
     return brokenPipe ? ExitStatus.OK : ExitStatus.UNKNOWN_OUTCOME;
   }
 
-  static byte[] readInput(Terminal terminal) throws CommandException {
+  protected static byte[] readInput(Terminal terminal) throws CommandException {
     byte[] bytes;
     try {
       bytes = terminal.in().readNBytes(MAX_INPUT_BYTES + 1);
@@ -34,7 +34,7 @@ abstract class WriteCommand extends ClientCommand {
   }
 
   /** Prints the revision of a write. */
-  final int print(Terminal terminal, String key, WriteResult result) throws IOException {
+  protected final int print(Terminal terminal, String key, WriteResult result) throws IOException {
     json.print(
         terminal,
         result.revision().toString(),

@@ -101,9 +101,9 @@ final class ManualTest {
   /** The files in the root, of every module and of the deployments, but no build output. */
   private static List<Path> sources() throws IOException {
     List<Path> roots = new ArrayList<>();
-    try (Stream<Path> entries = Files.list(ROOT)) {
+    try (Stream<Path> entries = Files.walk(ROOT, 2)) {
       for (Path entry : entries.toList()) {
-        if (Files.isRegularFile(entry)) {
+        if (Files.isRegularFile(entry) && ROOT.equals(entry.getParent())) {
           roots.add(entry);
         }
         Stream.of("src", "tests", "pom.xml", "README.md").map(entry::resolve).forEach(roots::add);

@@ -28,9 +28,10 @@ final class Checkout {
   Checkout(Path root, Path java) throws IOException {
     this.root = root;
     this.java = java;
-    Files.createDirectories(root.resolve("server"));
+    Files.createDirectories(root.resolve("server/node/src/main"));
     Files.writeString(root.resolve("pom.xml"), "");
     Files.writeString(root.resolve("server/pom.xml"), "");
+    Files.writeString(root.resolve("server/node/pom.xml"), "");
     Command.output(
         new ProcessBuilder(
             "sh",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.access.TestAuthority;
 import io.quorate.command.CommandRunner;
+import io.quorate.command.LoopbackPort;
 import io.quorate.command.Terminal;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
@@ -14,9 +15,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.snapshot.SnapshotFile;
-import io.quorate.node.NodeRuntime;
-import io.quorate.node.config.Environment;
-import io.quorate.node.config.NodeConfig;
+import io.quorate.node.EmbeddedNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,6 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
@@ -181,8 +179,8 @@ final class CommandsTest {
   void adviceNamesTheOneCause(boolean tls, String host, boolean trusted, String advice)
       throws Exception {
     new TestAuthority("ca").write(directory, "node");
-    variables.putAll(Map.of("DATA_DIR", "none", "PORT", "0", "ROLE", "leader"));
-    variables.put("QUORATE_CA", trusted ? directory + "/ca.pem" : "");
+    String port = Integer.toString(LoopbackPort.next());
+    variables.putAll(Map.of("DATA_DIR", "none", "PORT", port, "ROLE", "leader"));
     if (tls) {
       variables.put("TLS_CERT", directory + "/cert.pem");
       variables.put("TLS_KEY", directory + "/key.pem");
@@ -190,9 +188,10 @@ final class CommandsTest {
       variables.put("AUTH_FILE", directory + "/clients");
       assertThat(run("token", "alice", "admin", "--file", directory + "/clients")).isZero();
     }
-    NodeRuntime real = NodeRuntime.start(NodeConfig.read(new Environment(variables)), bug -> {});
+    EmbeddedNode real = EmbeddedNode.start(variables);
     try {
-      variables.put("QUORATE_URL", host + ":" + URI.create(real.url()).getPort());
+      variables.put("QUORATE_CA", trusted ? directory + "/ca.pem" : "");
+      variables.put("QUORATE_URL", host + ":" + port);
       assertThat(List.of(run("promote"), run("members"), run("backup", "-"))).containsOnly(1);
       assertThat(err.toString(UTF_8).lines()).hasSize(3).allMatch(line -> line.contains(advice));
     } finally {

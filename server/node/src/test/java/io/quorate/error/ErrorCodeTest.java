@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The server, the manual and the schema have the same codes. */
 final class ErrorCodeTest {
 
-  private static final Path PAGE = Path.of("../docs/reference/errors.md");
-  private static final Path SCHEMA = Path.of("src/main/resources/io/quorate/http/openapi.yaml");
+  private static final Path PAGE = Path.of("../../docs/reference/errors.md");
+  private static final Path SCHEMA = Path.of("../src/main/resources/io/quorate/http/openapi.yaml");
 
   private static final Pattern ROW =
       Pattern.compile(

@@ -64,7 +64,7 @@ final class EventLogTest {
 
   @Test
   void manualDescribesEveryKindAndRole() throws IOException {
-    String manual = Files.readString(Path.of("../docs/reference/events.md"));
+    String manual = Files.readString(Path.of("../../docs/reference/events.md"));
     for (EventKind kind : EventKind.values()) {
       assertThat(manual).contains("`" + kind.label() + "`");
     }

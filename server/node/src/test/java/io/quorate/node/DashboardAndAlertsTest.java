@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The dashboard, the alerts and their page use only metrics that nodes have. */
 final class DashboardAndAlertsTest {
 
-  private static final Path DASHBOARD = Path.of("../docker/grafana/dashboards/quorate.json");
-  private static final Path ALERTS = Path.of("../docker/prometheus/alerts.yml");
-  private static final Path MANUAL = Path.of("../docs/operate/monitoring.md");
-  private static final Path SCRAPES = Path.of("../docker/prometheus/nodes.yml");
+  private static final Path DASHBOARD = Path.of("../../docker/grafana/dashboards/quorate.json");
+  private static final Path ALERTS = Path.of("../../docker/prometheus/alerts.yml");
+  private static final Path MANUAL = Path.of("../../docs/operate/monitoring.md");
+  private static final Path SCRAPES = Path.of("../../docker/prometheus/nodes.yml");
 
   private static final Pattern NON_METRIC_SYNTAX =
       Pattern.compile(
@@ -120,7 +120,7 @@ final class DashboardAndAlertsTest {
             HealthProblem.Kind.CREDENTIALS_STALE, "quorate_credentials_stale");
     Matcher row =
         Pattern.compile("\\| `" + kind.label() + "` \\|.*`(\\w+)` \\|")
-            .matcher(Files.readString(Path.of("../docs/operate/repair.md")));
+            .matcher(Files.readString(Path.of("../../docs/operate/repair.md")));
     assertThat(row.find()).isTrue();
     assertThat(Files.readString(ALERTS))
         .containsPattern(
@@ -152,7 +152,7 @@ final class DashboardAndAlertsTest {
 
   @Test
   void everyNodeOfTheComposeFileIsScraped() throws Exception {
-    String compose = Files.readString(Path.of("../docker-compose.yml"));
+    String compose = Files.readString(Path.of("../../docker-compose.yml"));
     List<String> nodes =
         Pattern.compile("hostname: (\\S+)\\s+environment:[^:]+:[^:]+: \\w+\\s+PORT: (\\d+)")
             .matcher(compose.replace("<<: *environment", "<<: environment"))

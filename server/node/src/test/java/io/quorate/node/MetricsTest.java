@@ -301,7 +301,7 @@ final class MetricsTest {
     Scrape leader = cluster.scrape(cluster.leader());
     Scrape follower = cluster.scrape(cluster.follower());
     Map<String, String> documented = new TreeMap<>();
-    Matcher row = DOCUMENTED.matcher(Files.readString(Path.of("../docs/reference/metrics.md")));
+    Matcher row = DOCUMENTED.matcher(Files.readString(Path.of("../../docs/reference/metrics.md")));
     while (row.find()) {
       documented.put(row.group(1), row.group(2));
       assertThat(labels(leader, row.group(1)))

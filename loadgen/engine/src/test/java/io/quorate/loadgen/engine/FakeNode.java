@@ -39,7 +39,7 @@ public final class FakeNode implements AutoCloseable {
   }
 
   public final Map<String, StoredValue> store = new ConcurrentHashMap<>();
-  final List<FakeNode> followers;
+  public final List<FakeNode> followers;
   public final AtomicLong writes = new AtomicLong();
 
   public final AtomicLong reads = new AtomicLong();
@@ -52,13 +52,13 @@ public final class FakeNode implements AutoCloseable {
   public volatile IntUnaryOperator patchStatus = number -> 200;
 
   /** The {@code completions} member of the status, with a trailing comma. */
-  volatile Supplier<String> completions = () -> "";
+  public volatile Supplier<String> completions = () -> "";
 
   /** The response status for each write, by number from 1. */
   public volatile LongUnaryOperator writeStatus = number -> 200;
 
   /** A value for {@link #status}: close the connection without a response. */
-  static final String NO_RESPONSE = "no response";
+  public static final String NO_RESPONSE = "no response";
 
   /** The status body; if empty, a normal node status. */
   public volatile String status = "";
@@ -74,13 +74,13 @@ public final class FakeNode implements AutoCloseable {
   public volatile String lastWriteTarget = "";
 
   /** The query of each write. */
-  final Set<String> writeQueries = ConcurrentHashMap.newKeySet();
+  public final Set<String> writeQueries = ConcurrentHashMap.newKeySet();
 
   /** More members for this node in its own status and its leader's, with a trailing comma. */
-  volatile String members = "";
+  public volatile String members = "";
 
   /** The leader to which this follower forwards requests, if they request it. */
-  volatile FakeNode forwardsTo = this;
+  public volatile FakeNode forwardsTo = this;
 
   /** Whether the leader's writes pass this follower by. */
   public volatile boolean missesWrites;

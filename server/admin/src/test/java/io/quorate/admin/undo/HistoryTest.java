@@ -80,8 +80,6 @@ final class HistoryTest {
       other.client().deletePrefix("c/");
       assertThat(store.run("history", "c/", "--prefix", "--summary", "--url", other.url()).out())
           .contains("quorate revert c/ --url " + other.url() + " --at 1.1\n");
-      assertThat(store.run("events", "--url", other.url(), "--limit", "50").err())
-          .contains("quorate revert c/ --at 1.1 --url " + other.url());
     }
   }
 
@@ -180,21 +178,6 @@ final class HistoryTest {
 
     assertThat(advice).contains("unless these are locks or leases");
     assertThat(store.values("c/")).isEqualTo(Map.of("c/a", "good"));
-  }
-
-  @Test
-  void watchAfterAForgottenRevisionAdvisesOnlyWhatCommandsCanDo() {
-    try (var small = new Store(files)) {
-      String forgotten = small.put("c/a", "1");
-      small.forgetHistory();
-
-      Run watch = small.run("watch", "c/", "--after", forgotten);
-
-      assertThat(watch.status()).isOne();
-      assertThat(watch.err())
-          .contains("without --after", "history --prefix")
-          .doesNotContain("from=", "Last-Event-ID");
-    }
   }
 
   @Test

@@ -163,7 +163,7 @@ final class SimulationTest {
               + origin(failure)
               + " in "
               + scenario
-              + " (again: ./mvnw -pl core test -Dtest=SimulationTest#"
+              + " (again: ./mvnw -pl server/core test -Dtest=SimulationTest#"
               + (scenario == Scenario.OVERLOAD
                   ? "loadAloneOnlySlowsDown"
                   : "promisesHoldInEverySeed")

@@ -215,7 +215,7 @@ final class RolesTest {
           assertThat(changing.values().stream().distinct().toList()).hasSizeLessThan(2);
         });
     assertThat(
-            Files.readAllLines(Path.of("../docs/operate/access.md")).stream()
+            Files.readAllLines(Path.of("../../docs/operate/access.md")).stream()
                 .filter(line -> line.startsWith("| `/"))
                 .toList())
         .isEqualTo(rows.stream().map(row -> row.replace("|  ", "| ")).toList());

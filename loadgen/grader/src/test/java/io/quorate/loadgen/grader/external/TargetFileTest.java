@@ -119,7 +119,7 @@ final class TargetFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"request", "compose", "foreground"})
   void readsTheExamples(String name) throws Exception {
-    assertThat(new TargetFile(Path.of("../docs/examples/targets/" + name + ".target")).followers)
+    assertThat(new TargetFile(Path.of("../../docs/examples/targets/" + name + ".target")).followers)
         .hasSize(5);
   }
 }
