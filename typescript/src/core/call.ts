@@ -10,7 +10,7 @@ import { MalformedError } from "../json.js";
 import type { CallKind } from "../reports.js";
 import { Backoff } from "./backoff.js";
 import type { Calls } from "./calls.js";
-import { FOLLOWER_READS, laneOf } from "./lanes.js";
+import { FOLLOWER_READS, groupOf } from "./groups.js";
 import { isInterruption, NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isQueueFull, refusal, statusOf } from "./refusals.js";
@@ -88,9 +88,9 @@ export class Call<T> {
   /** Sends the request once. Throws UnavailableError if another attempt may succeed. */
   attempt(route: Route, timeout: number): Promise<T> {
     const isDirect = route.isDirect && route.leads && !this.#needsForwarding;
-    const lane = isDirect ? laneOf(this.kind, this.request, this.#write?.items ?? [], this.scope) : undefined;
+    const group = isDirect ? groupOf(this.kind, this.request, this.#write?.items ?? [], this.scope) : undefined;
     // Ahead on its connection, a long attempt would keep a short one from its response.
-    return this.#send(route, timeout, lane && this.#timedOutInQueue ? `long attempts of ${lane}` : lane);
+    return this.#send(route, timeout, group && this.#timedOutInQueue ? `long attempts of ${group}` : group);
   }
 
   /** The same for a read that the follower serves by itself. */
@@ -111,10 +111,10 @@ export class Call<T> {
     throw refusal(route.url, reply, this.#write);
   }
 
-  async #send(route: Route, timeout: number, lane: string | undefined): Promise<T> {
+  async #send(route: Route, timeout: number, group: string | undefined): Promise<T> {
     this.#checkOpen();
     const earlierAttempts = this.attempts;
-    const request = this.#forAttempt(route, timeout, lane);
+    const request = this.#forAttempt(route, timeout, group);
     const send = (scope: Scope): Promise<Reply> =>
       this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, scope);
     let reply: Reply;
@@ -134,7 +134,7 @@ export class Call<T> {
   }
 
   /** Names each field, because V8 takes microseconds to add fields to an object that a spread has copied. */
-  #forAttempt(route: Route, timeout: number, lane: string | undefined): Request {
+  #forAttempt(route: Route, timeout: number, group: string | undefined): Request {
     const { method, path, body, hold, isStream } = this.request;
     const query = `${this.request.query}${this.request.query ? "&" : ""}timeout=${Math.ceil(timeout)}ms`;
     const headers: Record<string, string> = Object.assign({}, this.request.headers);
@@ -142,14 +142,14 @@ export class Call<T> {
     if (key) {
       headers["idempotency-key"] = key;
     }
-    if (lane === undefined && (this.#needsForwarding || !route.leads)) {
+    if (group === undefined && (this.#needsForwarding || !route.leads)) {
       headers["follower-writes"] = "forward";
     }
     const onSend = (mayResend: boolean): void => {
       this.attempts++;
       this.#write?.onSend(mayResend);
     };
-    return { method, path, query, headers, body, hold, isStream, lane, onSend };
+    return { method, path, query, headers, body, hold, isStream, group, onSend };
   }
 
   #checkOpen(): void {

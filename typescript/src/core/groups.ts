@@ -1,6 +1,6 @@
 /**
  * Decides which requests may be pipelined on one connection. Responses arrive in request order, so requests that wait
- * for different things belong to different lanes.
+ * for different things belong to different groups.
  */
 
 import type { CallKind } from "../reports.js";
@@ -15,7 +15,7 @@ export const FOLLOWER_READS = "follower reads";
 const PIPELINED_KINDS: readonly CallKind[] = ["get", "put", "delete", "increment", "batch"];
 
 /** Returns undefined if the request needs a connection to itself. `items` are those of a write. */
-export function laneOf(kind: CallKind, request: Request, items: readonly Item[], scope: Scope): string | undefined {
+export function groupOf(kind: CallKind, request: Request, items: readonly Item[], scope: Scope): string | undefined {
   if (request.body && isLarge(request.body)) {
     return undefined;
   }
@@ -45,6 +45,6 @@ function dependsOnEarlierWrites({ ifMatch, ifAbsent, lease, ttl }: Item): boolea
   return ifMatch !== undefined || ifAbsent === true || lease !== undefined || ttl === "keep";
 }
 
-function withQuorum(lane: string, { w }: Request): string {
-  return w === undefined ? lane : `${lane} with w=${w}`;
+function withQuorum(group: string, { w }: Request): string {
+  return w === undefined ? group : `${group} with w=${w}`;
 }

@@ -18,8 +18,8 @@ export interface Request {
   readonly isAnonymous?: boolean;
   /** The quorum that the query names. */
   readonly w?: Query[string];
-  /** Requests of the same lane may be pipelined. Only those that reach their node directly have one. */
-  readonly lane?: string | undefined;
+  /** Requests of the same group may be pipelined. Only those that reach their node directly have one. */
+  readonly group?: string | undefined;
   /** Called when the request is given to a sender, with that sender's `mayResend`. */
   readonly onSend?: (mayResend: boolean) => void;
 }

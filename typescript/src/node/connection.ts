@@ -41,7 +41,7 @@ export interface Owner {
 export class Connection implements ResponseListener {
   owner: Owner;
   /** Of the latest request. */
-  lane: string | undefined;
+  group: string | undefined;
   readonly #endpoint: Endpoint;
   readonly #socket: Socket;
   readonly #parser = new ResponseParser(this);
@@ -99,7 +99,7 @@ export class Connection implements ResponseListener {
       this.#socket.ref();
       this.#waitingSince = exchange.started;
     }
-    this.lane = exchange.request.lane;
+    this.group = exchange.request.group;
     this.#unsent.push(exchange);
     if (this.#unsent.length === 1 && this.#state === "open") {
       this.#scheduleFlush(wasIdle && exchange.started - this.#lastReceived > RECENT_USE_MS);

@@ -3,7 +3,7 @@
 import { Buffer } from "node:buffer";
 import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
-import { MAX_PIPELINED_BYTES } from "../core/lanes.js";
+import { MAX_PIPELINED_BYTES } from "../core/groups.js";
 import { type Request, targetOf } from "../core/requests.js";
 import { STREAM_HEADERS } from "../core/sender.js";
 import { connectSecurely } from "./tls.js";
@@ -78,7 +78,7 @@ export class Endpoint {
     let head = `${request.method} ${this.#basePath}${targetOf(request)}${this.#afterTarget}`;
     if (!request.isStream) {
       head += acceptsPlain(request) ? "accept: application/json;if=expiring\r\n" : "accept: application/json\r\n";
-      head += request.lane ? "" : "accept-encoding: identity\r\n"; // or a proxy may compress the response
+      head += request.group ? "" : "accept-encoding: identity\r\n"; // or a proxy may compress the response
     }
     const headers: Request["headers"] = request.isStream ? STREAM_HEADERS : request.headers;
     for (const name of headers ? Object.keys(headers) : []) {
@@ -91,9 +91,9 @@ export class Endpoint {
   }
 }
 
-/** A request with a lane passes no proxy, which could alter the ETag, or send a page that looks like a value. */
-export function acceptsPlain({ method, lane }: Request): boolean {
-  return method === "GET" && lane !== undefined;
+/** A request with a group passes no proxy, which could alter the ETag, or send a page that looks like a value. */
+export function acceptsPlain({ method, group }: Request): boolean {
+  return method === "GET" && group !== undefined;
 }
 
 function toBuffer(body: Uint8Array | string): Buffer {

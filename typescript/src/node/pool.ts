@@ -5,7 +5,7 @@ import { Connection, type Owner } from "./connection.js";
 import type { Endpoint } from "./endpoint.js";
 import type { Exchange } from "./exchange.js";
 
-const MAX_CONNECTIONS_PER_LANE = 8;
+const MAX_CONNECTIONS_PER_GROUP = 8;
 const MAX_DEPTH = 128; // a node stops reading a connection that has this many pending requests
 const MAX_SPARES = 8;
 const MAX_IDLE = 128; // enough for all concurrent reads and writes of a client behind a proxy
@@ -14,7 +14,7 @@ export class Pool implements Owner {
   readonly #endpoint: Endpoint;
   /** The most recently used one is last. Other pools may share this list. */
   readonly #idle: Connection[];
-  /** The busy connections that take further requests of their lane. */
+  /** The busy connections that take further requests of their group. */
   readonly #pipelines: Connection[] = [];
   /** The connections that are opening for their requests, the oldest first. */
   readonly #opening = new Set<Connection>();
@@ -28,9 +28,9 @@ export class Pool implements Owner {
   }
 
   send(exchange: Exchange): void {
-    const { lane } = exchange.request;
+    const { group } = exchange.request;
     try {
-      const connection = lane === undefined ? this.#take(exchange.started) : this.#pipeline(lane, exchange.started);
+      const connection = group === undefined ? this.#take(exchange.started) : this.#pipeline(group, exchange.started);
       connection.send(exchange);
     } catch (error) {
       exchange.fail(unsentError(error)); // the runtime may refuse to create a socket
@@ -92,13 +92,13 @@ export class Pool implements Owner {
   }
 
   /** Fills one connection before the next, so that many requests share each system call. */
-  #pipeline(lane: string, time: number): Connection {
-    const ready = this.#pipelines.find((each) => each.lane === lane && each.load < MAX_DEPTH && !each.isStalled(time));
+  #pipeline(group: string, time: number): Connection {
+    const ready = this.#pipelines.find((each) => each.group === group && each.load < MAX_DEPTH && !each.isStalled(time));
     if (ready) {
       return ready;
     }
-    const busy = this.#pipelines.filter((each) => each.lane === lane);
-    if (busy.length >= MAX_CONNECTIONS_PER_LANE) {
+    const busy = this.#pipelines.filter((each) => each.group === group);
+    if (busy.length >= MAX_CONNECTIONS_PER_GROUP) {
       return busy.reduce((best, each) => (each.load < best.load ? each : best));
     }
     const connection = this.#take(time);

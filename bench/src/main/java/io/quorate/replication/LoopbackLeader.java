@@ -21,12 +21,12 @@ import io.quorate.core.store.Store;
 import io.quorate.peer.convergence.Convergence;
 import io.quorate.peer.format.ReplyFormat;
 import io.quorate.peer.link.BatchEncoder;
-import io.quorate.peer.link.BatchLane;
+import io.quorate.peer.link.BatchSender;
 import io.quorate.peer.link.FlushScheduler;
 import io.quorate.peer.link.InjectedDelay;
-import io.quorate.peer.link.LanePriority;
 import io.quorate.peer.link.NetworkRoundTrip;
 import io.quorate.peer.link.SendWindow;
+import io.quorate.peer.link.SenderPriority;
 import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Measures;
@@ -90,7 +90,7 @@ public final class LoopbackLeader implements LeaderReplica {
   /** A follower's end of its link. */
   private final class Peer {
     private final int follower;
-    private final BatchLane lane;
+    private final BatchSender sender;
     private ReplyFormat.SentReply<?> lastReply = ReplyFormat.NONE;
 
     /** By the number of mutations, less one. */
@@ -98,14 +98,14 @@ public final class LoopbackLeader implements LeaderReplica {
 
     private long appended;
     private long acknowledged;
-    private BatchLane.@Nullable Progress inFlight;
+    private BatchSender.@Nullable Progress inFlight;
 
     Peer(int follower, BatchEncoder encoder) {
       this.follower = follower;
       InjectedDelay delay =
           new InjectedDelay(new SplittableRandom(follower), SETTINGS.delayOf(follower));
-      lane =
-          new BatchLane(
+      sender =
+          new BatchSender(
               turns,
               fixture::leader,
               encoder,
@@ -115,7 +115,7 @@ public final class LoopbackLeader implements LeaderReplica {
               failure -> {
                 throw new IllegalStateException(failure);
               },
-              new LanePriority());
+              new SenderPriority());
       for (int mutations = 1; mutations <= MAX_BATCH; mutations++) {
         replies.add(PeerMessages.reply(fixture.reply(follower, 0, new VersionRanges()), mutations));
       }
@@ -123,17 +123,17 @@ public final class LoopbackLeader implements LeaderReplica {
 
     void append(ProcessIdentity process, List<Mutation> write) {
       appended = write.get(write.size() - 1).version();
-      lane.append(process, write);
+      sender.append(process, write);
     }
 
-    private void send(ByteBuf body, BatchLane.Progress progress) {
+    private void send(ByteBuf body, BatchSender.Progress progress) {
       body.release();
       progress.sent();
       inFlight = progress;
     }
 
     void reply() {
-      BatchLane.Progress batch = inFlight;
+      BatchSender.Progress batch = inFlight;
       if (batch == null) {
         return;
       }

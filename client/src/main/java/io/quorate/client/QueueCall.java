@@ -2,9 +2,9 @@ package io.quorate.client;
 
 import io.quorate.client.call.Attempts;
 import io.quorate.client.call.Call;
+import io.quorate.client.call.CallGroup;
 import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.call.ErrorCodes;
-import io.quorate.client.call.Lane;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
@@ -71,8 +71,8 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
   }
 
   @Override
-  public Lane lane() {
-    return Lane.WAITS;
+  public CallGroup group() {
+    return CallGroup.WAITS;
   }
 
   @Override

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.client.call.Access;
 import io.quorate.client.call.Attempts;
 import io.quorate.client.call.Call;
+import io.quorate.client.call.CallGroup;
 import io.quorate.client.call.Caller;
 import io.quorate.client.call.Calls;
 import io.quorate.client.call.Dispatcher;
-import io.quorate.client.call.Lane;
 import io.quorate.client.call.Shutdown;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
@@ -43,8 +43,8 @@ final class LoopFailureTest {
   /** Is refused before it sends anything, and throws an error at one step. */
   private record FaultyCall(Step faulty) implements Call<String> {
     @Override
-    public Lane lane() {
-      return new Lane("faulty", true);
+    public CallGroup group() {
+      return new CallGroup("faulty", true);
     }
 
     @Override

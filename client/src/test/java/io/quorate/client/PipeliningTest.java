@@ -261,7 +261,7 @@ final class PipeliningTest {
   }
 
   @Test
-  void updatesThatFillTheirLaneMayWaitForAnotherJob() throws Exception {
+  void updatesThatFillTheirGroupMayWaitForAnotherJob() throws Exception {
     try (FakeNode empty = new FakeNode().then(404, "{'detail':'absent','code':'no_such_key'}");
         QuorateClient nesting = QuorateClient.connect(empty.url())) {
       empty.when(request -> !request.header("Idempotency-Key").isEmpty(), 200, FakeNode.WRITTEN);

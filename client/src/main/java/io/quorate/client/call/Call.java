@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@link QuorateException}.
  */
 public interface Call<T> {
-  Lane lane();
+  CallGroup group();
 
   CallReport.Kind kind();
 

@@ -5,44 +5,44 @@ import io.quorate.client.http.Request;
 
 /**
  * Calls that may share connections. Responses arrive in request order, so calls that wait for
- * different things belong to different lanes.
+ * different things belong to different groups.
  *
  * @param pipelined false if each call needs a connection to itself
  */
-public record Lane(String name, boolean pipelined) {
-  static final Lane READS = new Lane("reads", true);
-  static final Lane FOLLOWER_READS = new Lane("follower reads", true);
-  static final Lane PAGES = new Lane("pages", false);
-  public static final Lane WAITS = new Lane("waiting writes", false);
+public record CallGroup(String name, boolean pipelined) {
+  static final CallGroup READS = new CallGroup("reads", true);
+  static final CallGroup FOLLOWER_READS = new CallGroup("follower reads", true);
+  static final CallGroup PAGES = new CallGroup("pages", false);
+  public static final CallGroup WAITS = new CallGroup("waiting writes", false);
 
-  private static final Lane WRITES = new Lane("writes", true);
+  private static final CallGroup WRITES = new CallGroup("writes", true);
   private static final int MAX_PIPELINED_BYTES = 16 << 10;
 
   /** A job never waits for the threads of the jobs that may be waiting for it. */
-  static Lane ofJob(int depth) {
-    return new Lane("jobs at depth " + depth, false);
+  static CallGroup ofJob(int depth) {
+    return new CallGroup("jobs at depth " + depth, false);
   }
 
   /** A batch that only reads may wait for pending writes of its keys, unlike a single read. */
-  static Lane ofBatchRead(Request request) {
-    return new Lane("batch reads", request.body().length <= MAX_PIPELINED_BYTES);
+  static CallGroup ofBatchRead(Request request) {
+    return new CallGroup("batch reads", request.body().length <= MAX_PIPELINED_BYTES);
   }
 
   /** A write waits for its body to be sent, for its condition to be decided, and for its quorum. */
-  static Lane ofWrite(int bodyBytes, boolean conditional, Quorum quorum) {
+  static CallGroup ofWrite(int bodyBytes, boolean conditional, Quorum quorum) {
     boolean small = bodyBytes <= MAX_PIPELINED_BYTES;
     return small && !conditional && quorum.equals(Quorum.DEFAULT)
         ? WRITES
-        : new Lane((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
+        : new CallGroup((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
   }
 
   /** The same calls, on connections where they keep no short attempt from its response. */
-  Lane forLongAttempts() {
-    return new Lane("long attempts of " + name, pipelined);
+  CallGroup forLongAttempts() {
+    return new CallGroup("long attempts of " + name, pipelined);
   }
 
   /** The same calls, on connections that only renewals use. */
-  Lane forRenewals() {
-    return new Lane("renewing " + name, pipelined);
+  CallGroup forRenewals() {
+    return new CallGroup("renewing " + name, pipelined);
   }
 }

@@ -36,13 +36,13 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
   private @Nullable ListItem<T> item;
 
   CallTask(Scheduler scheduler, Call<T> call, Origin origin) {
-    this(scheduler, call, call.lane(), origin);
+    this(scheduler, call, call.group(), origin);
   }
 
-  CallTask(Scheduler scheduler, Call<T> call, Lane lane, Origin origin) {
-    super(scheduler, lane, origin);
+  CallTask(Scheduler scheduler, Call<T> call, CallGroup group, Origin origin) {
+    super(scheduler, group, origin);
     this.call = call;
-    this.item = lane.equals(call.lane()) ? call.item() : null;
+    this.item = group.equals(call.group()) ? call.item() : null;
   }
 
   boolean mayJoinList() {
@@ -139,8 +139,8 @@ final class CallTask<T> extends Task<T> implements Exchange.Listener {
             running.retries().cutoffNanos(),
             timing.keepWaiting(),
             this);
-    boolean pipelined = lane.pipelined() && running.isDirect();
-    Lane shared = timing.keepWaiting() == null ? lane : lane.forLongAttempts();
+    boolean pipelined = group.pipelined() && running.isDirect();
+    CallGroup shared = timing.keepWaiting() == null ? group : group.forLongAttempts();
     scheduler.pipelines.send(route.url(), shared.name(), pipelined, exchange);
   }
 

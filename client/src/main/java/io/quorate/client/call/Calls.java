@@ -127,7 +127,7 @@ public final class Calls {
           return convert.apply(response);
         };
     return onlyReads
-        ? new ReadCall<>(Lane.ofBatchRead(request), request, ResponseShape.BATCH_READ, result)
+        ? new ReadCall<>(CallGroup.ofBatchRead(request), request, ResponseShape.BATCH_READ, result)
         : write(request, items, quorum, result);
   }
 
@@ -169,12 +169,12 @@ public final class Calls {
   /** A page or the count of a listing. */
   public <T> Call<T> listing(Request request, ResponseShape shape, Function<JsonObject, T> result) {
     return new ReadCall<>(
-        Lane.PAGES, request, shape, response -> result.apply(observePage(response)));
+        CallGroup.PAGES, request, shape, response -> result.apply(observePage(response)));
   }
 
   public Call<Optional<WriteStatus>> lookUp(Revision write) {
     return new ReadCall<>(
-        Lane.READS,
+        CallGroup.READS,
         Request.get("/v1/writes/" + write),
         ResponseShape.WRITE_STATUS,
         response -> ifFound(response).map(Results::writeStatus));

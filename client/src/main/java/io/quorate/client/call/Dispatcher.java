@@ -106,8 +106,8 @@ public final class Dispatcher {
     if (!ordered && open.get() == 0) {
       return runHere(call);
     }
-    // No lane is pipelined during a failover, which is when all of the application's threads wait.
-    if (!ordered && !isPipelined(call.lane()) && unsharedCalls.tryAcquire()) {
+    // No group is pipelined during a failover, which is when all of the application's threads wait.
+    if (!ordered && !isPipelined(call.group()) && unsharedCalls.tryAcquire()) {
       try {
         return runHere(call);
       } finally {
@@ -149,8 +149,8 @@ public final class Dispatcher {
     return order;
   }
 
-  private boolean isPipelined(Lane lane) {
-    Route route = lane.pipelined() ? router.knownLeader() : null;
+  private boolean isPipelined(CallGroup group) {
+    Route route = group.pipelined() ? router.knownLeader() : null;
     return route != null && route.leader() && transport.supportsPipelining(route.url());
   }
 
@@ -234,7 +234,7 @@ public final class Dispatcher {
         .thenCompose(
             running -> {
               Task<T> task =
-                  new CallTask<>(running, call, call.lane().forRenewals(), Task.Origin.NESTED);
+                  new CallTask<>(running, call, call.group().forRenewals(), Task.Origin.NESTED);
               task.observation = observation;
               running.submit(task);
               return task.result;

@@ -38,8 +38,8 @@ final class GetCall implements Call<Optional<KeyValue>> {
   }
 
   @Override
-  public Lane lane() {
-    return prefersFollower() ? Lane.FOLLOWER_READS : Lane.READS;
+  public CallGroup group() {
+    return prefersFollower() ? CallGroup.FOLLOWER_READS : CallGroup.READS;
   }
 
   @Override

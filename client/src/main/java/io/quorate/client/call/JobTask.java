@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobTask<T> extends Task<T> {
   /**
-   * Each level has its own lane and budget. Deeper calls are refused, so that both stay bounded.
+   * Each level has its own group and budget. Deeper calls are refused, so that both stay bounded.
    */
   static final int MAX_DEPTH = 16;
 
@@ -33,7 +33,7 @@ final class JobTask<T> extends Task<T> {
   private volatile boolean returned;
 
   JobTask(Scheduler scheduler, Callable<T> job, boolean hasFunction, Origin origin) {
-    super(scheduler, Lane.ofJob(callerDepth()), origin);
+    super(scheduler, CallGroup.ofJob(callerDepth()), origin);
     this.job = job;
     this.depth = callerDepth();
     this.hasFunction = hasFunction;
@@ -41,7 +41,7 @@ final class JobTask<T> extends Task<T> {
 
   /** The fallback of a task that was submitted at this {@link #callerDepth}. */
   JobTask(Task<T> replaced, Callable<T> job, int depth) {
-    super(replaced, Lane.ofJob(depth));
+    super(replaced, CallGroup.ofJob(depth));
     this.job = job;
     this.depth = depth;
     this.hasFunction = false;

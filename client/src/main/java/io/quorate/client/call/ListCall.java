@@ -24,7 +24,7 @@ final class ListCall extends WriteCall<JsonObject> {
       IdempotencyKeys keys,
       boolean idempotent,
       Function<DecodedResponse, JsonObject> result) {
-    super(members.get(0).lane, members.get(0).item().quorum(), keys, idempotent, result);
+    super(members.get(0).group, members.get(0).item().quorum(), keys, idempotent, result);
     this.members = members;
   }
 

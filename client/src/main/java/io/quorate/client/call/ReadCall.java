@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param result converts the final response
  */
 record ReadCall<T>(
-    Lane lane, Request request, ResponseShape shape, Function<DecodedResponse, T> result)
+    CallGroup group, Request request, ResponseShape shape, Function<DecodedResponse, T> result)
     implements Call<T> {
   @Override
   public CallReport.Kind kind() {

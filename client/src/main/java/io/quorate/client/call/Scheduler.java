@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts tasks on the event loop when their turn comes, and delivers their results. A task first
- * waits for its {@link WriteOrder}, and then for capacity in its {@link Lane}.
+ * waits for its {@link WriteOrder}, and then for capacity in its {@link CallGroup}.
  *
  * <p>A waiting task needs no timer: it waits only for tasks that either time out before it, or
  * succeed and so defer its timeout. The application's functions are the exception, see {@link
@@ -41,8 +41,8 @@ final class Scheduler {
   private static final int DRAIN_LIMIT = 256;
   private static final long AUDIT_SECONDS = 1;
 
-  /** The asynchronous tasks of one lane. */
-  private static final class LaneState {
+  /** The asynchronous tasks of one group. */
+  private static final class GroupState {
     final Deque<Task<?>> waiting = new ArrayDeque<>();
     int running;
 
@@ -57,7 +57,7 @@ final class Scheduler {
   final RouteSearches routes;
   final Callbacks callbacks;
 
-  /** The capacity of the lanes bounds the number of its threads. */
+  /** The capacity of the groups bounds the number of its threads. */
   final Executor jobThreads;
 
   final OpenTasks open = new OpenTasks();
@@ -67,7 +67,7 @@ final class Scheduler {
   private final Runnable recoverTask = guarded(this::recover);
   private final Router router;
   private final WriteGatherer gatherer;
-  private final Predicate<Lane> isPipelined;
+  private final Predicate<CallGroup> isPipelined;
   private final Runnable onTaskEnded;
 
   /**
@@ -76,7 +76,7 @@ final class Scheduler {
   private final Queue<Task<?>> submitted = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean drainScheduled = new AtomicBoolean();
-  private final Map<Lane, LaneState> lanes = new HashMap<>();
+  private final Map<CallGroup, GroupState> groups = new HashMap<>();
 
   /** Tasks whose turn has come. A task can end as it starts, so recursion would be unbounded. */
   private Queue<Task<?>> ready = new ArrayDeque<>();
@@ -97,7 +97,7 @@ final class Scheduler {
       Caller caller,
       Calls calls,
       Duration timeout,
-      Predicate<Lane> isPipelined,
+      Predicate<CallGroup> isPipelined,
       Runnable onTaskEnded) {
     this.caller = caller;
     this.timeout = timeout;
@@ -156,48 +156,48 @@ final class Scheduler {
       ready.add(task);
       return;
     }
-    LaneState lane = stateOf(task.lane);
-    lane.waiting.add(task);
-    fill(lane);
+    GroupState group = stateOf(task.group);
+    group.waiting.add(task);
+    fill(group);
   }
 
-  /** Lets a task run ahead of its turn, if its lane has capacity. */
-  boolean tryEnterLane(Task<?> task) {
+  /** Lets a task run ahead of its turn, if its group has capacity. */
+  boolean tryEnterGroup(Task<?> task) {
     if (!task.isLimited()) {
       return true;
     }
-    LaneState lane = stateOf(task.lane);
-    boolean enters = lane.running < Pipelines.PIPELINED_CAPACITY;
-    lane.running += enters ? 1 : 0;
+    GroupState group = stateOf(task.group);
+    boolean enters = group.running < Pipelines.PIPELINED_CAPACITY;
+    group.running += enters ? 1 : 0;
     return enters;
   }
 
-  /** Undoes {@link #tryEnterLane}. */
-  void leaveLane(Task<?> task) {
-    leaveLane(task, false, 0);
+  /** Undoes {@link #tryEnterGroup}. */
+  void leaveGroup(Task<?> task) {
+    leaveGroup(task, false, 0);
     startReady();
   }
 
-  boolean takesLists(Lane lane) {
-    return router.acceptsLists() && isPipelined.test(lane);
+  boolean takesLists(CallGroup group) {
+    return router.acceptsLists() && isPipelined.test(group);
   }
 
-  private LaneState stateOf(Lane lane) {
-    return lanes.computeIfAbsent(lane, first -> new LaneState());
+  private GroupState stateOf(CallGroup group) {
+    return groups.computeIfAbsent(group, first -> new GroupState());
   }
 
-  private void fill(LaneState lane) {
-    while (!lane.waiting.isEmpty() && hasCapacity(lane.waiting.element().lane, lane.running)) {
-      Task<?> task = lane.waiting.remove();
-      task.deferTimeout(lane.progressNanos);
-      lane.running++;
+  private void fill(GroupState group) {
+    while (!group.waiting.isEmpty() && hasCapacity(group.waiting.element().group, group.running)) {
+      Task<?> task = group.waiting.remove();
+      task.deferTimeout(group.progressNanos);
+      group.running++;
       ready.add(task);
     }
   }
 
-  private boolean hasCapacity(Lane lane, int running) {
+  private boolean hasCapacity(CallGroup group, int running) {
     return running < Pipelines.EXCLUSIVE_CAPACITY
-        || (running < Pipelines.PIPELINED_CAPACITY && isPipelined.test(lane));
+        || (running < Pipelines.PIPELINED_CAPACITY && isPipelined.test(group));
   }
 
   private void startReady() {
@@ -221,7 +221,7 @@ final class Scheduler {
 
   /**
    * Fails the tasks that have waited a whole timeout for a running job. All callbacks share one
-   * order and one lane, so the job's function may in turn be waiting for one of these tasks.
+   * order and one group, so the job's function may in turn be waiting for one of these tasks.
    */
   void expireWaitersOf(JobTask<?> job) {
     long longAgo = System.nanoTime() - timeout.toNanos();
@@ -229,9 +229,9 @@ final class Scheduler {
     if (job.order != null) {
       waiters.addAll(job.order.allSuccessors());
     }
-    LaneState lane = stateOf(job.lane);
-    if (lane.progressNanos - longAgo <= 0) {
-      waiters.addAll(lane.waiting);
+    GroupState group = stateOf(job.group);
+    if (group.progressNanos - longAgo <= 0) {
+      waiters.addAll(group.waiting);
     }
     for (Task<?> waiter : waiters) {
       if (!waiter.expired && waiter.startNanos - longAgo <= 0) {
@@ -249,7 +249,7 @@ final class Scheduler {
     }
     task.report(failure);
     if (task.fallback != null && failure instanceof RejectedException) {
-      leaveLane(task, true, System.nanoTime());
+      leaveGroup(task, true, System.nanoTime());
       Task<T> replacement = task.fallback.get();
       open.remove(task);
       open.add(replacement);
@@ -263,7 +263,7 @@ final class Scheduler {
     if (task.order != null) {
       task.order.leave(progressNanos, this::admit);
     }
-    leaveLane(task, served, progressNanos);
+    leaveGroup(task, served, progressNanos);
     if (task.origin == Task.Origin.BLOCKING) {
       // While a drain is scheduled, the caller's next call need not wake the loop.
       scheduleDrain();
@@ -297,14 +297,14 @@ final class Scheduler {
     }
   }
 
-  private void leaveLane(Task<?> task, boolean served, long progressNanos) {
+  private void leaveGroup(Task<?> task, boolean served, long progressNanos) {
     if (task.isLimited()) {
-      LaneState lane = stateOf(task.lane);
-      lane.running--;
+      GroupState group = stateOf(task.group);
+      group.running--;
       if (served) {
-        lane.progressNanos = progressNanos;
+        group.progressNanos = progressNanos;
       }
-      fill(lane);
+      fill(group);
     }
   }
 
@@ -354,7 +354,7 @@ final class Scheduler {
     if (cause == null) {
       return;
     }
-    lanes.clear();
+    groups.clear();
     ready = new ArrayDeque<>();
     gatherer.clear();
     for (Task<?> task = open.newest(); task != null; task = open.newest()) {

@@ -32,7 +32,7 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   final CompletableFuture<T> result;
 
   final Scheduler scheduler;
-  final Lane lane;
+  final CallGroup group;
   final Origin origin;
 
   /** Null unless the task has to keep its place among the writes of its thread. */
@@ -71,17 +71,17 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   /** When the timeout began to run. */
   long startNanos;
 
-  Task(Scheduler scheduler, Lane lane, Origin origin) {
+  Task(Scheduler scheduler, CallGroup group, Origin origin) {
     this.scheduler = scheduler;
-    this.lane = lane;
+    this.group = group;
     this.origin = origin;
     this.result = new CompletableFuture<>();
   }
 
   /** Takes over a task's result, its place in the order and its share of the budget. */
-  Task(Task<T> replaced, Lane lane) {
+  Task(Task<T> replaced, CallGroup group) {
     this.scheduler = replaced.scheduler;
-    this.lane = lane;
+    this.group = group;
     this.origin = replaced.origin;
     this.result = replaced.result;
     this.order = replaced.order;
@@ -101,7 +101,7 @@ abstract sealed class Task<T> permits CallTask, JobTask {
   /** Whether the task may change the store. */
   abstract boolean writes();
 
-  /** Whether the task counts towards the capacity of its lane while it runs. */
+  /** Whether the task counts towards the capacity of its group while it runs. */
   final boolean isLimited() {
     return origin == Origin.ASYNC || origin == Origin.NESTED;
   }

@@ -31,7 +31,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   private final Quorum quorum;
   private final ResponseShape shape;
   private final List<Item> operations;
-  private final Lane lane;
+  private final CallGroup group;
   private final IdempotencyKeys keys;
   private final Function<DecodedResponse, T> result;
 
@@ -78,7 +78,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
       boolean idempotent,
       Function<DecodedResponse, T> result) {
     this(
-        Lane.ofWrite(
+        CallGroup.ofWrite(
             request.body().length,
             operations.size() != 1 || operations.get(0).isConditional(),
             quorum),
@@ -98,7 +98,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
       boolean idempotent,
       Function<DecodedResponse, T> result) {
     this(
-        Lane.ofWrite(0, item.operation().isConditional(), item.quorum()),
+        CallGroup.ofWrite(0, item.operation().isConditional(), item.quorum()),
         ResponseShape.WRITE,
         List.of(item.operation()),
         item.quorum(),
@@ -110,23 +110,23 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
 
   /** Prepares a list, which overrides {@link #newRequest}. */
   WriteCall(
-      Lane lane,
+      CallGroup group,
       Quorum quorum,
       IdempotencyKeys keys,
       boolean idempotent,
       Function<DecodedResponse, T> result) {
-    this(lane, ResponseShape.WRITE, List.of(), quorum, keys, idempotent, result);
+    this(group, ResponseShape.WRITE, List.of(), quorum, keys, idempotent, result);
   }
 
   private WriteCall(
-      Lane lane,
+      CallGroup group,
       ResponseShape shape,
       List<Item> operations,
       Quorum quorum,
       IdempotencyKeys keys,
       boolean idempotent,
       Function<DecodedResponse, T> result) {
-    this.lane = lane;
+    this.group = group;
     this.shape = shape;
     this.operations = operations;
     this.quorum = quorum;
@@ -190,8 +190,8 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   }
 
   @Override
-  public Lane lane() {
-    return lane;
+  public CallGroup group() {
+    return group;
   }
 
   @Override

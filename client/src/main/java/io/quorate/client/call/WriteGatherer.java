@@ -28,7 +28,7 @@ final class WriteGatherer {
   private final Calls calls;
   private final long staleNanos;
   private final Runnable flushTask;
-  private Map<Lane, List<CallTask<?>>> gathered = new LinkedHashMap<>();
+  private Map<CallGroup, List<CallTask<?>>> gathered = new LinkedHashMap<>();
 
   private final ListSize size = new ListSize();
 
@@ -47,7 +47,7 @@ final class WriteGatherer {
     if (gathered.isEmpty()) {
       scheduler.loop.execute(flushTask);
     }
-    gathered.computeIfAbsent(task.lane, first -> new ArrayList<>()).add(write);
+    gathered.computeIfAbsent(task.group, first -> new ArrayList<>()).add(write);
     return true;
   }
 
@@ -57,11 +57,11 @@ final class WriteGatherer {
   }
 
   private void flush() {
-    Map<Lane, List<CallTask<?>>> due = gathered;
+    Map<CallGroup, List<CallTask<?>>> due = gathered;
     gathered = new LinkedHashMap<>();
     due.forEach(
-        (lane, tasks) -> {
-          if (scheduler.takesLists(lane)) {
+        (group, tasks) -> {
+          if (scheduler.takesLists(group)) {
             pack(tasks);
           } else {
             tasks.forEach(CallTask::start);
@@ -116,9 +116,9 @@ final class WriteGatherer {
       Task<?> next = task.order == null ? null : task.order.soleSuccessor();
       return next instanceof CallTask<?> write
               && write.mayJoinList()
-              && write.lane.equals(task.lane)
+              && write.group.equals(task.group)
               && fits(write)
-              && scheduler.tryEnterLane(write)
+              && scheduler.tryEnterGroup(write)
           ? write
           : null;
     }
@@ -196,7 +196,7 @@ final class WriteGatherer {
 
         member.start();
       } else {
-        scheduler.leaveLane(member);
+        scheduler.leaveGroup(member);
       }
     }
   }

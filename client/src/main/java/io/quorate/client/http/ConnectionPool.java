@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The connections of one lane to one node. Confined to the event loop. */
+/** The connections of one group to one node. Confined to the event loop. */
 final class ConnectionPool {
   private final Connector connector;
   private final int maxConnections;

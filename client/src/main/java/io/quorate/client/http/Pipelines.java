@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * the client. Except for {@link #loop}, only the loop may call its methods.
  */
 public final class Pipelines {
-  /** How many requests of a lane can be in flight if they are pipelined. */
+  /** How many requests of a group can be in flight if they are pipelined. */
   public static final int PIPELINED_CAPACITY = 1_024;
 
   /** How many can be in flight if each needs its own connection. */
@@ -37,7 +37,7 @@ public final class Pipelines {
     }
   }
 
-  private record PoolKey(NodeUrl node, String lane, boolean pipelined) {}
+  private record PoolKey(NodeUrl node, String group, boolean pipelined) {}
 
   private final Transport transport;
   private final EventLoop loop;
@@ -57,11 +57,11 @@ public final class Pipelines {
   /**
    * Sends a request once the loop has run its queued tasks.
    *
-   * @param lane only requests of the same lane share connections
+   * @param group only requests of the same group share connections
    * @param pipelined whether other requests may be in flight on the same connection
    */
-  public void send(NodeUrl node, String lane, boolean pipelined, Exchange exchange) {
-    pools.computeIfAbsent(new PoolKey(node, lane, pipelined), this::newPool).send(exchange);
+  public void send(NodeUrl node, String group, boolean pipelined, Exchange exchange) {
+    pools.computeIfAbsent(new PoolKey(node, group, pipelined), this::newPool).send(exchange);
   }
 
   private ConnectionPool newPool(PoolKey key) {

@@ -1,4 +1,4 @@
-/** The threads of a client, and the hand-over to the application's code. */
+/** The threads of a client, and the hand-off to the application's code. */
 @NullMarked
 package io.quorate.client.thread;
 

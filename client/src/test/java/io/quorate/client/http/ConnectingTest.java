@@ -82,7 +82,7 @@ final class ConnectingTest {
         };
     Exchange exchange =
         new Exchange(Request.get("/a"), timeout, System.nanoTime() + timeout.toNanos(), listener);
-    pipelines.loop().execute(() -> pipelines.send(node, "lane", true, exchange));
+    pipelines.loop().execute(() -> pipelines.send(node, "group", true, exchange));
     try {
       return result.get();
     } catch (ExecutionException failed) {

@@ -20,8 +20,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the handover of a lock costs in replication. */
-final class HandoverTest extends NoOpOutbox {
+/** What the passing of a lock to its next holder costs in replication. */
+final class LockSuccessionTest extends NoOpOutbox {
 
   private static final long LATE = 1L << 50;
   private static final byte[] VALUE = {};

@@ -10,7 +10,7 @@ import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.peer.link.BatchLane;
+import io.quorate.peer.link.BatchSender;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class MinSegmentSizeTest {
   @ParameterizedTest
   @CsvSource({"0, never", "0, always", "1024, interval:60s", "1048576, never"})
   void largestBatchFitsHoweverFullTheSegmentIs(int valueBytes, String fsync) throws Exception {
-    int minSegmentBytes = 2 * (BatchLane.BATCH_BYTES + valueBytes);
+    int minSegmentBytes = 2 * (BatchSender.BATCH_BYTES + valueBytes);
     NodeConfig config =
         NodeConfig.read(
             new Environment(
@@ -51,7 +51,7 @@ final class MinSegmentSizeTest {
                     "SEGMENT_BYTES",
                     "" + minSegmentBytes)));
     Mutation largest = new Mutation(new Key(new byte[LONGEST_KEY]), new byte[valueBytes], 1, 1);
-    long largestBatch = BatchLane.BATCH_BYTES - 1L + largest.sizeBytes();
+    long largestBatch = BatchSender.BATCH_BYTES - 1L + largest.sizeBytes();
     Log log = open(config);
     for (int bytes = 0; bytes < 2 * minSegmentBytes; bytes += minSegmentBytes / 37) {
       assertThat(freeBytes(log)).as("after %d bytes", bytes).isGreaterThan(largestBatch);

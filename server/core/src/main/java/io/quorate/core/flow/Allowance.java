@@ -1,8 +1,8 @@
 package io.quorate.core.flow;
 
 /**
- * Tracks which of one {@link WriteLane}'s writes are its newest few bytes. A follower that has all
- * earlier ones may be sent another, however busy the other lanes keep its link.
+ * Tracks which of one {@link WriteClass}'s writes are its newest few bytes. A follower that has all
+ * earlier ones may be sent another, however busy the other classes keep its link.
  */
 final class Allowance {
 
@@ -33,7 +33,7 @@ final class Allowance {
     }
   }
 
-  /** The lane's writes after this version are smaller than the allowance. */
+  /** The class's writes after this version are smaller than the allowance. */
   long exceededThrough() {
     return partEnds[oldestPart];
   }

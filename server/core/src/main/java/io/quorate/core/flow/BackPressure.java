@@ -18,14 +18,14 @@ import java.util.Map;
  */
 final class BackPressure {
 
-  private record Lane(Allowance allowance, LaneLatency latency) {}
+  private record ClassState(Allowance allowance, ClassLatency latency) {}
 
   private final WritePath writes;
   private final DefaultQuorum defaultQuorum;
   private final Followers followers;
   private final ReplicationPace pace;
   private final long linkTimeoutNanos;
-  private final Map<WriteLane, Lane> lanes = new LinkedHashMap<>();
+  private final Map<WriteClass, ClassState> classes = new LinkedHashMap<>();
 
   BackPressure(Leader leader, Backlog backlog) {
     LeaderLimits limits = leader.limits();
@@ -45,25 +45,25 @@ final class BackPressure {
     return writes.isRetry(request);
   }
 
-  WriteLane laneOf(WriteRequest request) {
+  WriteClass classOf(WriteRequest request) {
     if (keepsOrFreesLock(request)) {
-      return WriteLane.LOCKS;
+      return WriteClass.LOCKS;
     }
     if (defaultQuorum.isMoreThan(request.writeQuorum(), request.zones())) {
-      return otherQuorum(WriteLane.Kind.SMALLER_QUORUM, request);
+      return otherQuorum(WriteClass.Kind.SMALLER_QUORUM, request);
     }
     if (defaultQuorum.isLessThan(request.writeQuorum(), request.zones())) {
-      return otherQuorum(WriteLane.Kind.LARGER_QUORUM, request);
+      return otherQuorum(WriteClass.Kind.LARGER_QUORUM, request);
     }
     return request.sizeBytes() <= WriteRequest.SMALL_BYTES
-        ? WriteLane.SMALL_DEFAULT
-        : WriteLane.LARGE_DEFAULT;
+        ? WriteClass.SMALL_DEFAULT
+        : WriteClass.LARGE_DEFAULT;
   }
 
-  /** Impossible quorums share their lanes, so that requests cannot create any number of them. */
-  private WriteLane otherQuorum(WriteLane.Kind kind, WriteRequest request) {
+  /** Impossible quorums share their classes, so that requests cannot create any number of them. */
+  private WriteClass otherQuorum(WriteClass.Kind kind, WriteRequest request) {
     int impossible = followers.size() + 2;
-    return new WriteLane(
+    return new WriteClass(
         kind, Math.min(request.writeQuorum(), impossible), Math.min(request.zones(), impossible));
   }
 
@@ -83,18 +83,18 @@ final class BackPressure {
   /**
    * Whether the request has to wait for the followers of the default quorum.
    *
-   * @param hasTurn whether the links' spare capacity is this lane's. If not, the request may use
-   *     only what is set aside for its lane
+   * @param hasTurn whether the links' spare capacity is this class's. If not, the request may use
+   *     only what is set aside for its class
    */
-  boolean holds(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
-    if (lane.isForLocks()) {
+  boolean holds(WriteRequest request, WriteClass writeClass, boolean hasTurn, long nowNanos) {
+    if (writeClass.isForLocks()) {
       return false;
     }
-    long able = pace.holdingMask(stateOf(lane).allowance().exceededThrough());
+    long able = pace.holdingMask(stateOf(writeClass).allowance().exceededThrough());
     if (defaultQuorum.isMetBy(able)) {
       return false;
     }
-    if (lane.hasSmallerQuorum()) {
+    if (writeClass.hasSmallerQuorum()) {
       able |= pace.withShareLeftMask(Quorums.SMALLER);
       able |= hasTurn ? pace.withShortQueueMask(request.sizeBytes()) : 0;
       return !defaultQuorum.isMetBy(able) && isWorthWaiting(Followers.NO_TIMEOUT, nowNanos);
@@ -115,15 +115,15 @@ final class BackPressure {
    * writes would leave them ever further behind, until all time out. If other writes keep those
    * links full, the request gets a share of their pace.
    */
-  boolean holdsForOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
-    if (!lane.hasOtherQuorum()) {
+  boolean holdsForOwnQuorum(WriteRequest request, WriteClass writeClass, long nowNanos) {
+    if (!writeClass.hasOtherQuorum()) {
       return false;
     }
-    long able = pace.holdingMask(stateOf(lane).allowance().exceededThrough());
+    long able = pace.holdingMask(stateOf(writeClass).allowance().exceededThrough());
     if (suffice(able, request)) {
       return false;
     }
-    able |= pace.withCapacityMask(request.sizeBytes()) | pace.withShareLeftMask(shareOf(lane));
+    able |= pace.withCapacityMask(request.sizeBytes()) | pace.withShareLeftMask(shareOf(writeClass));
     long timeoutNanos = request.deadlineNanos() - nowNanos;
     return !suffice(able, request)
         && suffice(followers.worthWaitingForMask(timeoutNanos, nowNanos), request);
@@ -134,37 +134,37 @@ final class BackPressure {
         && followers.zones().spannedBy(mask) >= request.zones();
   }
 
-  /** How long the lane's recent writes were pending, up to two link timeouts. */
-  long latencyNanos(WriteLane lane) {
-    return stateOf(lane).latency().nanos();
+  /** How long the class's recent writes were pending, up to two link timeouts. */
+  long latencyNanos(WriteClass writeClass) {
+    return stateOf(writeClass).latency().nanos();
   }
 
   /** The request has become this many bytes of mutations, which end at this version. */
   void onAppended(WriteRequest request, long version, long bytes, long nowNanos) {
-    WriteLane lane = laneOf(request);
-    Lane state = stateOf(lane);
+    WriteClass writeClass = classOf(request);
+    ClassState state = stateOf(writeClass);
     state.allowance().onAppended(version, bytes);
     state.latency().onAppended(version, nowNanos);
-    if (lane.hasOtherQuorum()) {
-      pace.chargeShare(shareOf(lane), bytes);
+    if (writeClass.hasOtherQuorum()) {
+      pace.chargeShare(shareOf(writeClass), bytes);
     }
   }
 
-  private static Quorums shareOf(WriteLane lane) {
-    return lane.hasSmallerQuorum() ? Quorums.SMALLER : Quorums.LARGER;
+  private static Quorums shareOf(WriteClass writeClass) {
+    return writeClass.hasSmallerQuorum() ? Quorums.SMALLER : Quorums.LARGER;
   }
 
   void measureLatency(long nowNanos) {
-    for (Lane lane : lanes.values()) {
-      lane.latency().tick(writes::isVisible, nowNanos);
+    for (ClassState state : classes.values()) {
+      state.latency().tick(writes::isVisible, nowNanos);
     }
   }
 
-  private Lane stateOf(WriteLane lane) {
-    Lane state = lanes.get(lane);
+  private ClassState stateOf(WriteClass writeClass) {
+    ClassState state = classes.get(writeClass);
     if (state == null) {
-      state = new Lane(new Allowance(pace.allowanceBytes()), new LaneLatency(2 * linkTimeoutNanos));
-      lanes.put(lane, state);
+      state = new ClassState(new Allowance(pace.allowanceBytes()), new ClassLatency(2 * linkTimeoutNanos));
+      classes.put(writeClass, state);
     }
     return state;
   }

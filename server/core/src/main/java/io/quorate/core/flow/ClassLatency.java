@@ -2,8 +2,8 @@ package io.quorate.core.flow;
 
 import java.util.function.LongPredicate;
 
-/** Measures how long the writes of one {@link WriteLane} are pending, by timing one at a time. */
-final class LaneLatency {
+/** Measures how long the writes of one {@link WriteClass} are pending, by timing one at a time. */
+final class ClassLatency {
 
   /** With each sample, the latency shrinks by at most one part in this many. */
   private static final int DECAY = 4;
@@ -21,7 +21,7 @@ final class LaneLatency {
   /**
    * @param maxNanos a sample ends after this time, because its write may never be confirmed
    */
-  LaneLatency(long maxNanos) {
+  ClassLatency(long maxNanos) {
     this.maxNanos = maxNanos;
   }
 

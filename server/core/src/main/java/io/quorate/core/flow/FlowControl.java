@@ -45,7 +45,7 @@ public final class FlowControl<W> implements LeaderObserver {
   public static final class Place<W> {
     private final W write;
     final WriteRequest request;
-    final WriteLane lane;
+    final WriteClass writeClass;
     final long heapBytes;
     final long throttledNanos;
 
@@ -53,13 +53,13 @@ public final class FlowControl<W> implements LeaderObserver {
     @Nullable Place<W> earlierOfConnection;
 
     @Nullable Place<W> laterOfConnection;
-    @Nullable Place<W> olderInLane;
-    @Nullable Place<W> newerInLane;
+    @Nullable Place<W> olderInClass;
+    @Nullable Place<W> newerInClass;
 
-    Place(W write, WriteRequest request, WriteLane lane, long heapBytes, long nowNanos) {
+    Place(W write, WriteRequest request, WriteClass writeClass, long heapBytes, long nowNanos) {
       this.write = write;
       this.request = request;
-      this.lane = lane;
+      this.writeClass = writeClass;
       this.heapBytes = heapBytes;
       this.throttledNanos = nowNanos;
     }
@@ -90,31 +90,31 @@ public final class FlowControl<W> implements LeaderObserver {
 
   /**
    * Whether a request joins the throttled writes. It passes none of its own connection, and none of
-   * its own lane, or small writes could starve a large one.
+   * its own class, or small writes could starve a large one.
    *
    * @param urgent whether the request frees a lock, whatever it looks like
    */
   public boolean mustWait(WriteRequest request, boolean urgent, long nowNanos) {
-    WriteLane lane = laneOf(request, urgent);
-    if (awaitsOwnQuorum(request, lane, nowNanos)) {
+    WriteClass writeClass = classOf(request, urgent);
+    if (awaitsOwnQuorum(request, writeClass, nowNanos)) {
       return true;
     }
     if (throttled.isEmpty()) {
-      return isHeldBack(request, lane, /* hasTurn= */ true, nowNanos);
+      return isHeldBack(request, writeClass, /* hasTurn= */ true, nowNanos);
     }
     if (throttled.includesConnection(request.waiter().connection())) {
       return true;
     }
-    if (!lane.isForLocks() && throttled.includesLane(lane)) {
+    if (!writeClass.isForLocks() && throttled.includesClass(writeClass)) {
       return !pressure().isRetry(request);
     }
-    return isHeldBack(request, lane, !isTurnTaken(nowNanos), nowNanos);
+    return isHeldBack(request, writeClass, !isTurnTaken(nowNanos), nowNanos);
   }
 
   /** Whether the request has a smaller quorum than the default, and would have to wait. */
   public boolean holdsSmallerQuorum(WriteRequest request, long nowNanos) {
-    WriteLane lane = pressure().laneOf(request);
-    return lane.hasSmallerQuorum() && isHeldBack(request, lane, !isTurnTaken(nowNanos), nowNanos);
+    WriteClass writeClass = pressure().classOf(request);
+    return writeClass.hasSmallerQuorum() && isHeldBack(request, writeClass, !isTurnTaken(nowNanos), nowNanos);
   }
 
   /**
@@ -125,43 +125,43 @@ public final class FlowControl<W> implements LeaderObserver {
     if (request.sizeBytes() <= WriteRequest.SMALL_BYTES) {
       return false;
     }
-    WriteLane lane = pressure().laneOf(request);
-    return lane.takesTurns() && isHeldBack(request, lane, /* hasTurn= */ true, nowNanos);
+    WriteClass writeClass = pressure().classOf(request);
+    return writeClass.takesTurns() && isHeldBack(request, writeClass, /* hasTurn= */ true, nowNanos);
   }
 
-  /** Whether a lane waits for the links' spare capacity, and not only for further followers. */
+  /** Whether a class waits for the links' spare capacity, and not only for further followers. */
   private boolean isTurnTaken(long nowNanos) {
     for (int turn = 0; ; turn++) {
       Place<W> first = throttled.first(turn);
       if (first == null) {
         return false;
       }
-      if (first.lane.takesTurns()
-          && (!awaitsOwnQuorum(first.request, currentLane(first), nowNanos)
-              || isHeldBack(first.request, currentLane(first), /* hasTurn= */ true, nowNanos))) {
+      if (first.writeClass.takesTurns()
+          && (!awaitsOwnQuorum(first.request, currentClass(first), nowNanos)
+              || isHeldBack(first.request, currentClass(first), /* hasTurn= */ true, nowNanos))) {
         return true;
       }
     }
   }
 
-  private WriteLane laneOf(WriteRequest request, boolean urgent) {
-    return urgent ? WriteLane.LOCKS : pressure().laneOf(request);
+  private WriteClass classOf(WriteRequest request, boolean urgent) {
+    return urgent ? WriteClass.LOCKS : pressure().classOf(request);
   }
 
   /**
-   * The lane that a throttled write will be charged to. The default quorum may have changed while
-   * the write waited, and the allowance of its old lane would then never run out.
+   * The class that a throttled write will be charged to. The default quorum may have changed while
+   * the write waited, and the allowance of its old class would then never run out.
    */
-  private WriteLane currentLane(Place<W> write) {
-    return laneOf(write.request, write.lane.isForLocks());
+  private WriteClass currentClass(Place<W> write) {
+    return classOf(write.request, write.writeClass.isForLocks());
   }
 
-  private boolean awaitsOwnQuorum(WriteRequest request, WriteLane lane, long nowNanos) {
-    return pressure().holdsForOwnQuorum(request, lane, nowNanos) && !pressure().isRetry(request);
+  private boolean awaitsOwnQuorum(WriteRequest request, WriteClass writeClass, long nowNanos) {
+    return pressure().holdsForOwnQuorum(request, writeClass, nowNanos) && !pressure().isRetry(request);
   }
 
-  private boolean isHeldBack(WriteRequest request, WriteLane lane, boolean hasTurn, long nowNanos) {
-    return pressure().holds(request, lane, hasTurn, nowNanos) && !pressure().isRetry(request);
+  private boolean isHeldBack(WriteRequest request, WriteClass writeClass, boolean hasTurn, long nowNanos) {
+    return pressure().holds(request, writeClass, hasTurn, nowNanos) && !pressure().isRetry(request);
   }
 
   /**
@@ -172,7 +172,7 @@ public final class FlowControl<W> implements LeaderObserver {
     boolean full =
         2L * throttled.otherQuorums() >= limits.waitingWrites()
             || throttled.otherQuorumBytes() >= budget.limitBytes() / 4 * 3;
-    return full && laneOf(request, urgent).hasOtherQuorum()
+    return full && classOf(request, urgent).hasOtherQuorum()
         ? new Refusal(
             Refusal.Kind.TOO_MANY_WAITING,
             throttled.otherQuorums()
@@ -186,14 +186,14 @@ public final class FlowControl<W> implements LeaderObserver {
    * do not need it.
    */
   public @Nullable W victimFor(WriteRequest request, boolean urgent) {
-    Place<W> victim = throttled.victimFor(laneOf(request, urgent), request.sizeBytes());
+    Place<W> victim = throttled.victimFor(classOf(request, urgent), request.sizeBytes());
     return victim == null ? null : victim.write;
   }
 
-  /** Makes a write wait in its lane. */
+  /** Makes a write wait in its class. */
   public Place<W> add(
       W write, WriteRequest request, boolean urgent, long heapBytes, long nowNanos) {
-    var place = new Place<>(write, request, laneOf(request, urgent), heapBytes, nowNanos);
+    var place = new Place<>(write, request, classOf(request, urgent), heapBytes, nowNanos);
     throttled.add(place);
     return place;
   }
@@ -204,7 +204,7 @@ public final class FlowControl<W> implements LeaderObserver {
 
   /**
    * The throttled write that need not wait any longer; null if there is none. The links' capacity
-   * is kept for the lane whose turn it is, or smaller writes would take it as soon as it is free.
+   * is kept for the class whose turn it is, or smaller writes would take it as soon as it is free.
    *
    * @param awaitsLeader whether a request waits for a leader, and so is skipped
    * @param accepting whether this node accepts writes. If not, no write waits for its links
@@ -227,10 +227,10 @@ public final class FlowControl<W> implements LeaderObserver {
       if (!accepting) {
         return first;
       }
-      // A lane that waits only for further followers keeps no turn, or it would hold up the others.
-      if (isHeldBack(first.request, currentLane(first), hasTurn, nowNanos)) {
+      // A class that waits only for further followers keeps no turn, or it would hold up the others.
+      if (isHeldBack(first.request, currentClass(first), hasTurn, nowNanos)) {
         hasTurn = false;
-      } else if (!awaitsOwnQuorum(first.request, currentLane(first), nowNanos)) {
+      } else if (!awaitsOwnQuorum(first.request, currentClass(first), nowNanos)) {
         return first;
       }
     }
@@ -238,19 +238,19 @@ public final class FlowControl<W> implements LeaderObserver {
 
   /**
    * The write with a smaller quorum that goes ahead of its turn; null if there is none. While the
-   * log takes less than the links, the lanes before it would otherwise never leave it anything.
+   * log takes less than the links, the classes before it would otherwise never leave it anything.
    */
   private @Nullable Place<W> smallerQuorumWithShare(
       Predicate<WriteRequest> awaitsLeader, long nowNanos) {
     for (int turn = 0; logShare.isLeft(); turn++) {
       Place<W> first = throttled.first(turn);
-      if (first == null || first.lane.isForLocks()) {
+      if (first == null || first.writeClass.isForLocks()) {
         return null;
       }
-      if (first.lane.hasSmallerQuorum()
+      if (first.writeClass.hasSmallerQuorum()
           && !awaitsLeader.test(first.request)
-          && !isHeldBack(first.request, currentLane(first), /* hasTurn= */ false, nowNanos)
-          && !awaitsOwnQuorum(first.request, currentLane(first), nowNanos)) {
+          && !isHeldBack(first.request, currentClass(first), /* hasTurn= */ false, nowNanos)
+          && !awaitsOwnQuorum(first.request, currentClass(first), nowNanos)) {
         return first;
       }
     }
@@ -262,10 +262,10 @@ public final class FlowControl<W> implements LeaderObserver {
     return shedding.sheds(write, throttled.newestDeadlineNanos(write), pressure(), nowNanos);
   }
 
-  /** The {@link #next} write has gone on with this much heap, which uses up its lane's turn. */
+  /** The {@link #next} write has gone on with this much heap, which uses up its class's turn. */
   public void onServed(Place<W> write, long heapBytes) {
-    throttled.onServed(write.lane, heapBytes);
-    if (write.lane.hasSmallerQuorum()) {
+    throttled.onServed(write.writeClass, heapBytes);
+    if (write.writeClass.hasSmallerQuorum()) {
       logShare.charge(heapBytes);
     } else {
       logShare.onDelivered(heapBytes);
@@ -290,7 +290,7 @@ public final class FlowControl<W> implements LeaderObserver {
       if (first == null) {
         return false;
       }
-      if (first.lane.hasDefaultQuorum()
+      if (first.writeClass.hasDefaultQuorum()
           && nowNanos - first.throttledNanos > limits.linkTimeoutNanos() / 2) {
         return true;
       }

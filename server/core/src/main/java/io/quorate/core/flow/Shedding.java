@@ -20,11 +20,11 @@ final class Shedding {
    * A load that only just fits its timeouts loses no write. But once a write has been shed, the
    * next ones need a margin, because the latency varies. The newest write always has that margin.
    *
-   * @param newestDeadlineNanos the deadline of the newest write in the same lane
+   * @param newestDeadlineNanos the deadline of the newest write in the same class
    */
   boolean sheds(
       FlowControl.Place<?> write, long newestDeadlineNanos, BackPressure pressure, long nowNanos) {
-    long latencyNanos = pressure.latencyNanos(write.lane);
+    long latencyNanos = pressure.latencyNanos(write.writeClass);
     long spareNanos = newestDeadlineNanos - nowNanos - latencyNanos;
     long marginNanos = nowNanos < sheddingUntilNanos ? Math.min(latencyNanos, spareNanos) / 2 : 0;
     long neededNanos = latencyNanos + marginNanos;
@@ -32,7 +32,7 @@ final class Shedding {
     // The latency may date from an earlier load, unless the write has spent its time in this one.
     boolean tooLate = leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos);
     boolean sheds =
-        tooLate && !write.lane.isForLocks() && spareNanos >= 0 && !pressure.isRetry(write.request);
+        tooLate && !write.writeClass.isForLocks() && spareNanos >= 0 && !pressure.isRetry(write.request);
     if (sheds) {
       sheddingUntilNanos = nowNanos + linkTimeoutNanos;
     }

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of the writes that wait for capacity on the links or in the log. Only the oldest write
- * of a connection is in its lane, so that a connection's writes keep their order and hold up no
- * other lane.
+ * of a connection is in its class, so that a connection's writes keep their order and hold up no
+ * other class.
  */
 final class ThrottledWrites<W> {
 
-  private static final class Lane<W> {
-    final WriteLane kind;
+  private static final class ClassQueue<W> {
+    final WriteClass kind;
 
     /** Oldest first. */
     final Set<Place<W>> writes = new LinkedHashSet<>();
 
-    /** Lanes of equal rank are served in the order of this number (fair queueing). */
+    /** Classes of equal rank are served in the order of this number (fair queueing). */
     long servedBytes;
 
     /** The deadline of the write that came last, even if it is behind another of its connection. */
@@ -38,28 +38,28 @@ final class ThrottledWrites<W> {
     /** The heap of all those writes. */
     long heapBytes;
 
-    Lane(WriteLane kind) {
+    ClassQueue(WriteClass kind) {
       this.kind = kind;
     }
   }
 
-  private static final Comparator<Lane<?>> TURNS =
-      Comparator.<Lane<?>, Boolean>comparing(lane -> !lane.kind.isForLocks())
-          .thenComparing(lane -> lane.kind.hasSmallerQuorum())
-          .thenComparingLong(lane -> lane.servedBytes);
+  private static final Comparator<ClassQueue<?>> TURNS =
+      Comparator.<ClassQueue<?>, Boolean>comparing(queue -> !queue.kind.isForLocks())
+          .thenComparing(queue -> queue.kind.hasSmallerQuorum())
+          .thenComparingLong(queue -> queue.servedBytes);
 
-  private final Map<WriteLane, Lane<W>> lanes = new LinkedHashMap<>();
+  private final Map<WriteClass, ClassQueue<W>> queues = new LinkedHashMap<>();
 
-  /** The lanes that have writes. Invariant: sorted by {@link #TURNS}. */
-  private final List<Lane<W>> occupied = new ArrayList<>();
+  /** The classes that have writes. Invariant: sorted by {@link #TURNS}. */
+  private final List<ClassQueue<W>> occupied = new ArrayList<>();
 
   /** The newest write of each connection, which links to the earlier ones. */
   private final Map<Integer, Place<W>> newestByConnection = new HashMap<>();
 
-  /** Where a lane resumes after it was empty. It saves up no turns meanwhile. */
+  /** Where a class resumes after it was empty. It saves up no turns meanwhile. */
   private long currentServedBytes;
 
-  /** The same for the lanes of smaller quorums, which take turns only with each other. */
+  /** The same for the classes of smaller quorums, which take turns only with each other. */
   private long smallerQuorumsServedBytes;
 
   /** The number and the heap of the writes that do not have the default quorum. */
@@ -73,7 +73,7 @@ final class ThrottledWrites<W> {
     int connection = write.request.waiter().connection();
     Place<W> earlier = connection == 0 ? null : newestByConnection.put(connection, write);
     if (earlier == null) {
-      enterLane(write);
+      enterClass(write);
     } else {
       earlier.laterOfConnection = write;
       write.earlierOfConnection = earlier;
@@ -100,82 +100,82 @@ final class ThrottledWrites<W> {
       return;
     }
     if (later != null) {
-      enterLane(later);
+      enterClass(later);
     }
-    leaveLane(write);
+    leaveClass(write);
   }
 
   private void linkAsNewest(Place<W> write) {
-    Lane<W> lane = laneOf(write);
-    lane.newestDeadlineNanos = write.request.deadlineNanos();
-    write.olderInLane = lane.newest;
-    if (lane.newest != null) {
-      lane.newest.newerInLane = write;
+    ClassQueue<W> queue = queueOf(write);
+    queue.newestDeadlineNanos = write.request.deadlineNanos();
+    write.olderInClass = queue.newest;
+    if (queue.newest != null) {
+      queue.newest.newerInClass = write;
     }
-    lane.newest = write;
+    queue.newest = write;
   }
 
   private void unlink(Place<W> write) {
-    Place<W> older = write.olderInLane;
-    Place<W> newer = write.newerInLane;
-    write.olderInLane = null;
-    write.newerInLane = null;
+    Place<W> older = write.olderInClass;
+    Place<W> newer = write.newerInClass;
+    write.olderInClass = null;
+    write.newerInClass = null;
     if (older != null) {
-      older.newerInLane = newer;
+      older.newerInClass = newer;
     }
     if (newer == null) {
-      laneOf(write).newest = older;
+      queueOf(write).newest = older;
     } else {
-      newer.olderInLane = older;
+      newer.olderInClass = older;
     }
   }
 
   private void count(Place<W> write, int sign) {
-    laneOf(write).heapBytes += sign * write.heapBytes;
-    if (write.lane.hasOtherQuorum()) {
+    queueOf(write).heapBytes += sign * write.heapBytes;
+    if (write.writeClass.hasOtherQuorum()) {
       otherQuorums += sign;
       otherQuorumBytes += sign * write.heapBytes;
     }
   }
 
-  private void enterLane(Place<W> write) {
-    Lane<W> lane = laneOf(write);
-    if (lane.writes.isEmpty()) {
+  private void enterClass(Place<W> write) {
+    ClassQueue<W> queue = queueOf(write);
+    if (queue.writes.isEmpty()) {
       long resumeBytes =
-          lane.kind.hasSmallerQuorum() ? smallerQuorumsServedBytes : currentServedBytes;
-      lane.servedBytes = Math.max(lane.servedBytes, resumeBytes);
-      occupied.add(lane);
+          queue.kind.hasSmallerQuorum() ? smallerQuorumsServedBytes : currentServedBytes;
+      queue.servedBytes = Math.max(queue.servedBytes, resumeBytes);
+      occupied.add(queue);
       occupied.sort(TURNS);
     }
-    lane.writes.add(write);
+    queue.writes.add(write);
   }
 
-  private void leaveLane(Place<W> write) {
-    Lane<W> lane = laneOf(write);
-    boolean removed = lane.writes.remove(write);
+  private void leaveClass(Place<W> write) {
+    ClassQueue<W> queue = queueOf(write);
+    boolean removed = queue.writes.remove(write);
     Invariants.check(removed, "a queued write is in the index of its state");
-    if (lane.writes.isEmpty()) {
-      occupied.remove(lane);
+    if (queue.writes.isEmpty()) {
+      occupied.remove(queue);
     }
   }
 
-  /** A write of this size has gone to the leader, which moves its lane back in the turns. */
-  void onServed(WriteLane kind, long bytes) {
-    Lane<W> lane = Objects.requireNonNull(lanes.get(kind));
+  /** A write of this size has gone to the leader, which moves its class back in the turns. */
+  void onServed(WriteClass kind, long bytes) {
+    ClassQueue<W> queue = Objects.requireNonNull(queues.get(kind));
     if (kind.hasSmallerQuorum()) {
-      smallerQuorumsServedBytes = lane.servedBytes;
+      smallerQuorumsServedBytes = queue.servedBytes;
     } else if (kind.takesTurns()) {
-      currentServedBytes = lane.servedBytes;
+      currentServedBytes = queue.servedBytes;
     }
-    lane.servedBytes += bytes;
+    queue.servedBytes += bytes;
     occupied.sort(TURNS);
   }
 
-  private Lane<W> laneOf(Place<W> write) {
-    return lanes.computeIfAbsent(write.lane, Lane::new);
+  private ClassQueue<W> queueOf(Place<W> write) {
+    return queues.computeIfAbsent(write.writeClass, ClassQueue::new);
   }
 
-  /** The oldest write of the lane with this place in the turns, from 0; null beyond the last. */
+  /** The oldest write of the class with this place in the turns, from 0; null beyond the last. */
   @Nullable Place<W> first(int place) {
     return place < occupied.size() ? occupied.get(place).writes.iterator().next() : null;
   }
@@ -184,9 +184,9 @@ final class ThrottledWrites<W> {
     return occupied.isEmpty();
   }
 
-  boolean includesLane(WriteLane kind) {
-    Lane<W> lane = lanes.get(kind);
-    return lane != null && !lane.writes.isEmpty();
+  boolean includesClass(WriteClass kind) {
+    ClassQueue<W> queue = queues.get(kind);
+    return queue != null && !queue.writes.isEmpty();
   }
 
   /** Whether one of the writes came on this connection; 0 stands for none. */
@@ -194,26 +194,26 @@ final class ThrottledWrites<W> {
     return newestByConnection.containsKey(connection);
   }
 
-  /** The deadline of the newest write in the same lane. */
+  /** The deadline of the newest write in the same class. */
   long newestDeadlineNanos(Place<W> write) {
-    return laneOf(write).newestDeadlineNanos;
+    return queueOf(write).newestDeadlineNanos;
   }
 
   /**
-   * The write that gives up its space for a new one in this lane; null if none does. That is the
+   * The write that gives up its space for a new one in this class; null if none does. That is the
    * newest write of the other quorum that takes the most heap. A quorum keeps its last write, and
    * so its turn, and yields to another such quorum only until both take the same.
    */
-  @Nullable Place<W> victimFor(WriteLane kind, long bytes) {
-    Lane<W> own = lanes.get(kind);
+  @Nullable Place<W> victimFor(WriteClass kind, long bytes) {
+    ClassQueue<W> own = queues.get(kind);
     long mostKeptBytes = kind.hasOtherQuorum() ? bytes + (own == null ? 0 : own.heapBytes) : 0;
     Place<W> victim = null;
-    for (Lane<W> lane : lanes.values()) {
-      Place<W> newest = lane.newest;
+    for (ClassQueue<W> queue : queues.values()) {
+      Place<W> newest = queue.newest;
       if (newest != null
-          && lane.kind.hasOtherQuorum()
-          && lane.heapBytes - newest.heapBytes > mostKeptBytes) {
-        mostKeptBytes = lane.heapBytes - newest.heapBytes;
+          && queue.kind.hasOtherQuorum()
+          && queue.heapBytes - newest.heapBytes > mostKeptBytes) {
+        mostKeptBytes = queue.heapBytes - newest.heapBytes;
         victim = newest;
       }
     }

@@ -2,12 +2,12 @@ package io.quorate.core.flow;
 
 /**
  * A class of writes that waits separately for capacity, so that a flood of one class does not keep
- * out the others. Each quorum other than the default has a lane of its own.
+ * out the others. Each quorum other than the default has a class of its own.
  *
- * @param followers that quorum; 0 in the other lanes
- * @param zones its zones; 0 in the other lanes
+ * @param followers that quorum; 0 in the other classes
+ * @param zones its zones; 0 in the other classes
  */
-record WriteLane(Kind kind, int followers, int zones) {
+record WriteClass(Kind kind, int followers, int zones) {
 
   enum Kind {
     /** Renewals and releases, which come first: a late renewal loses a lock. */
@@ -26,9 +26,9 @@ record WriteLane(Kind kind, int followers, int zones) {
     SMALLER_QUORUM
   }
 
-  static final WriteLane LOCKS = new WriteLane(Kind.LOCKS, 0, 0);
-  static final WriteLane SMALL_DEFAULT = new WriteLane(Kind.SMALL_DEFAULT, 0, 0);
-  static final WriteLane LARGE_DEFAULT = new WriteLane(Kind.LARGE_DEFAULT, 0, 0);
+  static final WriteClass LOCKS = new WriteClass(Kind.LOCKS, 0, 0);
+  static final WriteClass SMALL_DEFAULT = new WriteClass(Kind.SMALL_DEFAULT, 0, 0);
+  static final WriteClass LARGE_DEFAULT = new WriteClass(Kind.LARGE_DEFAULT, 0, 0);
 
   boolean isForLocks() {
     return kind == Kind.LOCKS;
@@ -47,7 +47,7 @@ record WriteLane(Kind kind, int followers, int zones) {
     return kind == Kind.SMALL_DEFAULT || kind == Kind.LARGE_DEFAULT;
   }
 
-  /** Whether the lane takes turns with the others that wait for at least the default quorum. */
+  /** Whether the class takes turns with the others that wait for at least the default quorum. */
   boolean takesTurns() {
     return !isForLocks() && !hasSmallerQuorum();
   }

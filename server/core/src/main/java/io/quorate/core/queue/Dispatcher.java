@@ -41,7 +41,7 @@ final class Dispatcher {
   private Leadership observed = Leadership.NONE;
 
   /** The leader that holds writes back. Invariant: null between steps. */
-  private @Nullable Leader handingOver;
+  private @Nullable Leader holdingWrites;
 
   /** Whether a line is stalled because its followers may still be connecting. */
   private boolean awaitsFollowers;
@@ -405,16 +405,16 @@ final class Dispatcher {
       return false;
     }
     lines.onChanged(key);
-    handingOver = leader;
+    holdingWrites = leader;
     return true;
   }
 
   /** Sends the writes that were held back. Call this at the end of each step. */
-  void sendHandovers() {
-    if (handingOver != null && handingOver.isServing()) {
-      handingOver.writes().sendHandovers();
+  void sendHeldWrites() {
+    if (holdingWrites != null && holdingWrites.isServing()) {
+      holdingWrites.writes().sendHeldWrites();
     }
-    handingOver = null;
+    holdingWrites = null;
   }
 
   /** Whether the write has left the queue. */

@@ -156,7 +156,7 @@ public final class WriteQueue {
     if (!queued.isEmpty()) {
       dispatcher.drain(nowNanos);
     }
-    dispatcher.sendHandovers();
+    dispatcher.sendHeldWrites();
   }
 
   /** Runs the timers, and deletes expired values. */

@@ -58,9 +58,9 @@ final class CatchUp {
    * As {@link #pump(FollowerProgress)}, right after an append.
    *
    * @param newest the appended write, which saves decoding it from the backlog; may be null
-   * @param handover whether that write is held back until the next call
+   * @param hold whether that write is held back until the next call
    */
-  void pump(FollowerProgress follower, @Nullable List<Mutation> newest, boolean handover) {
+  void pump(FollowerProgress follower, @Nullable List<Mutation> newest, boolean hold) {
     while (follower.next <= backlog.last() && isWindowOpen(follower)) {
       List<Mutation> write =
           newest != null && follower.next == newest.get(0).version()
@@ -71,11 +71,11 @@ final class CatchUp {
         return;
       }
       if (!follower.acknowledged.contains(follower.next)) {
-        sendOrHold(follower, write, handover);
+        sendOrHold(follower, write, hold);
       }
       follower.next += write.size();
     }
-    if (!handover) {
+    if (!hold) {
       sendDependent(follower);
     }
     if (follower.health.isLagging()) {
@@ -89,8 +89,8 @@ final class CatchUp {
     }
   }
 
-  private void sendOrHold(FollowerProgress follower, List<Mutation> write, boolean handover) {
-    if (handover || writes.barrierOf(write) > follower.acknowledged.through()) {
+  private void sendOrHold(FollowerProgress follower, List<Mutation> write, boolean hold) {
+    if (hold || writes.barrierOf(write) > follower.acknowledged.through()) {
       follower.dependent.add(write);
     } else {
       outbox.append(follower.index, processOf(follower), write);

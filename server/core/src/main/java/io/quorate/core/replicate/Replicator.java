@@ -106,16 +106,16 @@ public final class Replicator {
   /**
    * Queues a newly appended write for every follower whose window admits it.
    *
-   * @param handover whether the write is held back until {@link #pumpAll}
+   * @param hold whether the write is held back until {@link #pumpAll}
    */
-  public void replicate(List<Mutation> write, Reads reads, boolean handover) {
+  public void replicate(List<Mutation> write, Reads reads, boolean hold) {
     for (FollowerProgress follower : followers.all()) {
       if (reads.barrier() > 0) {
         follower.onRead(reads);
       }
       follower.onAppended(write);
       if (follower.state != FollowerState.PROBING && follower.entered) {
-        catchUp.pump(follower, write, handover);
+        catchUp.pump(follower, write, hold);
       }
     }
   }

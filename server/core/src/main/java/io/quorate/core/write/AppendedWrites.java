@@ -99,7 +99,7 @@ final class AppendedWrites {
     write.chargedBytes = write.heapBytes(store);
     budget.add(Account.PENDING, write.chargedBytes);
     for (int i = 0; i < write.mutations().size(); i++) {
-      write.isHandover |= appendListener.test(write.mutations().get(i).key());
+      write.awaitsSuccessor |= appendListener.test(write.mutations().get(i).key());
     }
     write.diskPosition = skipsLog ? 0 : state.disk().position();
   }

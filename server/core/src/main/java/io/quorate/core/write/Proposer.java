@@ -212,7 +212,7 @@ final class Proposer {
   }
 
   private void replicate(Write write) {
-    replicator.replicate(write.mutations(), write.reads(), write.isHandover);
+    replicator.replicate(write.mutations(), write.reads(), write.awaitsSuccessor);
     confirmer.onAppended(write, minimum.enforced());
   }
 

@@ -87,7 +87,7 @@ final class Write {
   boolean delaysDefaultWrite;
 
   /** Whether the write is held back until the end of the step, to travel with a waiting write. */
-  boolean isHandover;
+  boolean awaitsSuccessor;
 
   /**
    * The write is persisted on the leader once the leader's log is persisted through this position.

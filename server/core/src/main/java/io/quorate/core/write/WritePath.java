@@ -92,7 +92,7 @@ public final class WritePath {
   /**
    * Sets the listener that is called with the key of each appended mutation. It returns true if a
    * write that depends on this one may follow in the same step, and then calls {@link
-   * #sendHandovers}.
+   * #sendHeldWrites}.
    */
   public void setAppendListener(Predicate<Key> listener) {
     writes.setAppendListener(listener);
@@ -109,7 +109,7 @@ public final class WritePath {
   }
 
   /** Sends the writes that the append listener has held back. */
-  public void sendHandovers() {
+  public void sendHeldWrites() {
     replicator.pumpAll();
   }
 

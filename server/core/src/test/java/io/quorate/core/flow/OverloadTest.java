@@ -253,7 +253,7 @@ final class OverloadTest {
   }
 
   @Test
-  void connectionKeepsItsOrderAcrossLanesAndHoldsUpNoOther() {
+  void connectionKeepsItsOrderAcrossClassesAndHoldsUpNoOther() {
     cluster.connection = 7;
     List<RecordingWaiter> writes = new ArrayList<>(uploads(5, DEFAULT, LATE));
     RecordingWaiter timesOut = upload(DEFAULT, STEP_NANOS);

@@ -2,9 +2,9 @@ package io.quorate.core.flow;
 
 import static io.quorate.core.ScriptedCluster.LATE;
 import static io.quorate.core.ScriptedCluster.put;
-import static io.quorate.core.flow.WriteLane.LARGE_DEFAULT;
-import static io.quorate.core.flow.WriteLane.LOCKS;
-import static io.quorate.core.flow.WriteLane.SMALL_DEFAULT;
+import static io.quorate.core.flow.WriteClass.LARGE_DEFAULT;
+import static io.quorate.core.flow.WriteClass.LOCKS;
+import static io.quorate.core.flow.WriteClass.SMALL_DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.TestRequests;
@@ -17,26 +17,26 @@ import org.junit.jupiter.api.Test;
 
 final class ThrottledWritesTest {
 
-  private static final WriteLane SMALLER_QUORUM =
-      new WriteLane(WriteLane.Kind.SMALLER_QUORUM, 1, 1);
-  private static final WriteLane NO_QUORUM = new WriteLane(WriteLane.Kind.SMALLER_QUORUM, 0, 1);
+  private static final WriteClass SMALLER_QUORUM =
+      new WriteClass(WriteClass.Kind.SMALLER_QUORUM, 1, 1);
+  private static final WriteClass NO_QUORUM = new WriteClass(WriteClass.Kind.SMALLER_QUORUM, 0, 1);
 
   private final ThrottledWrites<Integer> throttled = new ThrottledWrites<>();
 
-  private void add(int count, WriteLane lane, long bytes) {
+  private void add(int count, WriteClass writeClass, long bytes) {
     for (int i = 0; i < count; i++) {
       var request = TestRequests.write(List.of(put("k")), null, 1, LATE, Waiter.NONE);
-      throttled.add(new FlowControl.Place<>(i, request, lane, bytes, 0));
+      throttled.add(new FlowControl.Place<>(i, request, writeClass, bytes, 0));
     }
   }
 
-  private List<WriteLane> serve(int count) {
-    List<WriteLane> served = new ArrayList<>();
+  private List<WriteClass> serve(int count) {
+    List<WriteClass> served = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       FlowControl.Place<Integer> first = Objects.requireNonNull(throttled.first(0));
       throttled.remove(first);
-      throttled.onServed(first.lane, first.heapBytes);
-      served.add(first.lane);
+      throttled.onServed(first.writeClass, first.heapBytes);
+      served.add(first.writeClass);
     }
     return served;
   }
@@ -59,7 +59,7 @@ final class ThrottledWritesTest {
   }
 
   @Test
-  void lanesGetEqualBytesAndSaveUpNoTurns() {
+  void classesGetEqualBytesAndSaveUpNoTurns() {
     add(100, LARGE_DEFAULT, 10_000);
     serve(50);
     add(1_000, SMALL_DEFAULT, 1_000);

@@ -147,18 +147,18 @@ final class WaiterCostTest {
   }
 
   @Test
-  void handoverScansNoWaitersWithEqualConditions() {
+  void successionScansNoWaitersWithEqualConditions() {
     assertServedOneByOne(i -> List.of(put("a", ABSENT)), i -> write(delete("a")));
   }
 
   @Test
-  void handoverScansNoWaitersWithDifferentConditions() {
+  void successionScansNoWaitersWithDifferentConditions() {
     assertServedOneByOne(
         i -> List.of(put("own" + i, ABSENT), put("a", ABSENT)), i -> write(delete("a")));
   }
 
   @Test
-  void handoverScansNoWaitersForTwoLocksThatAreReleasedInAnyOrder() {
+  void successionScansNoWaitersForTwoLocksThatAreReleasedInAnyOrder() {
     assertServedOneByOne(
         i -> List.of(put("own" + i, ABSENT), put("a", ABSENT), put("b", ABSENT)),
         i -> {
@@ -168,21 +168,21 @@ final class WaiterCostTest {
   }
 
   @Test
-  void handoverScansNoWaitersForAKeyToExist() {
+  void successionScansNoWaitersForAKeyToExist() {
     assertServedOneByOne(
         i -> List.of(put("own" + i, ABSENT), new Change(Key.of("job"), null, PRESENT, 0)),
         i -> write(put("job")));
   }
 
   @Test
-  void handoverScansNoWaitersForTheSameValue() {
+  void successionScansNoWaitersForTheSameValue() {
     assertServedOneByOne(
         i -> List.of(put("own" + i, ABSENT), set("a", "taken", hasValue("free"))),
         i -> write(set("a", "free", Condition.NONE)));
   }
 
   @Test
-  void handoverScansNoWaitersForOtherValues() {
+  void successionScansNoWaitersForOtherValues() {
     String prefix = "x".repeat(2_000);
     assertServedOneByOne(
         i -> List.of(put("a", hasValue(prefix + i))),
@@ -190,7 +190,7 @@ final class WaiterCostTest {
   }
 
   @Test
-  void handoverScansNoWaitersForLaterRevisions() {
+  void successionScansNoWaitersForLaterRevisions() {
     long next = lastVersion() + 1;
     assertServedOneByOne(
         i -> List.of(put("a", new Condition(versions(1_000_000, next + 2L * i, 1), null))),
@@ -198,7 +198,7 @@ final class WaiterCostTest {
   }
 
   @Test
-  void handoverScansNoWaitersThatAttachTheirLockToALease() {
+  void successionScansNoWaitersThatAttachTheirLockToALease() {
     write(new Change(Key.of("lease"), new byte[1], Condition.NONE, 60_000));
     Change lock =
         new Change(Key.of("a"), new byte[1], ABSENT, 0, Key.of("lease"), Operation.Basic.WRITE, 0);

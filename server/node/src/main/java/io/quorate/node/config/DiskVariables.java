@@ -3,7 +3,7 @@ package io.quorate.node.config;
 import io.quorate.command.Durations;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
-import io.quorate.peer.link.BatchLane;
+import io.quorate.peer.link.BatchSender;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -98,6 +98,6 @@ public final class DiskVariables {
   }
 
   private static long appendBytes(Environment environment) throws InvalidVariableException {
-    return BatchLane.BATCH_BYTES + valueBytes(environment);
+    return BatchSender.BATCH_BYTES + valueBytes(environment);
   }
 }

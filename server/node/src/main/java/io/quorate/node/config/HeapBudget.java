@@ -4,7 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.HeapRegions;
-import io.quorate.peer.link.BatchLane;
+import io.quorate.peer.link.BatchSender;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
@@ -65,7 +65,7 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
     int largest =
         new HeapBudget(maxHeapBytes, HeapRegions.NONE).valueBytes(DiskVariables.VALUE_BYTES_LIMIT);
     return largest < DiskVariables.VALUE_BYTES_LIMIT
-        ? largest + 2 * BatchLane.BATCH_BYTES
+        ? largest + 2 * BatchSender.BATCH_BYTES
         : maxBytes;
   }
 

@@ -38,7 +38,7 @@ public final class BatchEncoder {
   }
 
   /**
-   * As {@link #encode}, into a buffer that the caller must release. Lanes that send the same
+   * As {@link #encode}, into a buffer that the caller must release. Senders that send the same
    * mutations in one turn of the loop share it.
    *
    * @param bytes the encoded size

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>With a real or injected delay, a batch goes out as soon as the {@link SendWindow} allows. On a
  * near link, only one batch is in flight. The next one fills meanwhile, and then for up to a few
  * turns of the loop, as long as each turn still adds writes. Under load, batches for followers that
- * no write waits for are held back until they are larger; see {@link LanePriority}.
+ * no write waits for are held back until they are larger; see {@link SenderPriority}.
  */
-public final class BatchLane implements LanePriority.Lane {
+public final class BatchSender implements SenderPriority.Sender {
 
   /** A batch is full at this many bytes of mutations; the last write may exceed it. */
   public static final int BATCH_BYTES = 1 << 20;
@@ -48,7 +48,7 @@ public final class BatchLane implements LanePriority.Lane {
   private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Sends batches. */
-  public interface Sender {
+  public interface Transmitter {
 
     /** Sends an append; the body is released. */
     void send(ByteBuf body, Progress progress);
@@ -73,9 +73,9 @@ public final class BatchLane implements LanePriority.Lane {
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
   private final SendWindow window;
-  private final Sender sender;
+  private final Transmitter transmitter;
   private final Consumer<Throwable> failed;
-  private final LanePriority priority;
+  private final SenderPriority priority;
   private final RoundTrips roundTrips = new RoundTrips();
 
   private final DelayedMutations waiting;
@@ -112,28 +112,28 @@ public final class BatchLane implements LanePriority.Lane {
   /** When the latest batch was handed to the connection. */
   private long latestBatchNanos;
 
-  /** Version of the newest write handed to this lane; 0 if there was none since the last reset. */
+  /** Version of the newest write handed to this sender; 0 if there was none since the last reset. */
   private long newestVersion;
 
   /** Whether a task is scheduled to send the batch that is held back or paced. */
   private boolean releaseScheduled;
 
   /** Starts with no writes. */
-  public BatchLane(
+  public BatchSender(
       FlushScheduler flushScheduler,
       Supplier<Leader> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
       SendWindow window,
-      Sender sender,
+      Transmitter transmitter,
       Consumer<Throwable> failed,
-      LanePriority priority) {
+      SenderPriority priority) {
     this.flushScheduler = flushScheduler;
     this.leader = leader;
     this.encoder = encoder;
     this.delay = delay;
     this.window = window;
-    this.sender = sender;
+    this.transmitter = transmitter;
     this.failed = failed;
     this.priority = priority;
     this.waiting =
@@ -296,7 +296,7 @@ public final class BatchLane implements LanePriority.Lane {
     Batch batch = spare == null ? new Batch() : spare;
     spare = null;
     batch.begin(delayed, bytes);
-    sender.send(body, batch);
+    transmitter.send(body, batch);
   }
 
   /** The mutations of the next batch. Adds their writes to {@code delayed} if they were delayed. */
@@ -336,7 +336,7 @@ public final class BatchLane implements LanePriority.Lane {
     return batchesInFlight > 0 && latestBatchNanos - nanos < 0;
   }
 
-  /** The round-trip times of this lane's batches. */
+  /** The round-trip times of this sender's batches. */
   RoundTrip roundTrip() {
     return roundTrips.summary();
   }
@@ -389,7 +389,7 @@ public final class BatchLane implements LanePriority.Lane {
       if (sent) {
         roundTrips.add(sentNanos, nowNanos);
         window.onReply(bytes, sentNanos, nowNanos);
-        priority.onResponse(BatchLane.this, sentNanos);
+        priority.onResponse(BatchSender.this, sentNanos);
       }
       if (batchGeneration == generation) {
         leaveBuffer();

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes to one follower whose injected delay is not over. Each moves to its lane's queue when
+ * The writes to one follower whose injected delay is not over. Each moves to its sender's queue when
  * it is due, never earlier. The timer fires a little earlier, by a {@link TimerLead}, so that the
  * loop is awake by then. Owned by the leader's loop.
  */
@@ -102,7 +102,7 @@ final class DelayedMutations {
   }
 
   /**
-   * Moves the writes that are due to the lane's queue. If nothing is due yet, keeps the loop
+   * Moves the writes that are due to the sender's queue. If nothing is due yet, keeps the loop
    * spinning, for no longer than the lead: each turn checks again, after it has checked for I/O.
    */
   private void releaseDue() {

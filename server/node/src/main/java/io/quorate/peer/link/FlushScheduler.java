@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the lanes to all followers send in the same turn of the loop, by one task for all of them.
+ * Lets the senders to all followers send in the same turn of the loop, by one task for all of them.
  * Owned by the leader's loop.
  */
 public final class FlushScheduler {
@@ -16,7 +16,7 @@ public final class FlushScheduler {
   private final EventLoop loop;
   private final Runnable onSent;
   private final Runnable flush = this::flush;
-  private final ArrayDeque<BatchLane> ready = new ArrayDeque<>();
+  private final ArrayDeque<BatchSender> ready = new ArrayDeque<>();
   private boolean scheduled;
 
   /** The latest write without a delay. */
@@ -28,7 +28,7 @@ public final class FlushScheduler {
   /** The newest version that came due without a delay. */
   private long dueVersion;
 
-  /** The newest version that any lane has sent or dropped. */
+  /** The newest version that any sender has sent or dropped. */
   private long sentVersion;
 
   /**
@@ -43,7 +43,7 @@ public final class FlushScheduler {
     return loop;
   }
 
-  /** The write, due now. All lanes get the same list, one after the other, and share the result. */
+  /** The write, due now. All senders get the same list, one after the other, and share the result. */
   @SuppressWarnings("ReferenceEquality") // an equal list from another call is a different write
   Due dueNow(List<Mutation> write) {
     if (latest.write() != write) {
@@ -65,7 +65,7 @@ public final class FlushScheduler {
     return sentVersion < dueVersion;
   }
 
-  /** A lane has sent or dropped writes through this version. */
+  /** A sender has sent or dropped writes through this version. */
   void onSent(long version) {
     if (version > sentVersion) {
       sentVersion = version;
@@ -73,9 +73,9 @@ public final class FlushScheduler {
     }
   }
 
-  /** Lets the lane send after everything that comes due in this turn. */
-  void thisTurn(BatchLane lane) {
-    ready.add(lane);
+  /** Lets the sender send after everything that comes due in this turn. */
+  void thisTurn(BatchSender sender) {
+    ready.add(sender);
     if (!scheduled) {
       scheduled = true;
       loop.execute(flush);
@@ -83,10 +83,10 @@ public final class FlushScheduler {
   }
 
   /**
-   * Lets the lane send in the next turn, when the loop has handled what clients have sent by then.
+   * Lets the sender send in the next turn, when the loop has handled what clients have sent by then.
    */
-  void nextTurn(BatchLane lane) {
-    ready.add(lane);
+  void nextTurn(BatchSender sender) {
+    ready.add(sender);
     if (!scheduled) {
       scheduled = true;
       loop.schedule(flush, 0, TimeUnit.NANOSECONDS);

@@ -65,7 +65,7 @@ public final class FollowerLink {
   private final NetworkRoundTrip networkRoundTrip = new NetworkRoundTrip();
   private final Pinger pinger;
   private final SendWindow window;
-  private final BatchLane batches;
+  private final BatchSender batches;
   private final Failover failover;
   private final long timeoutNanos;
 
@@ -107,7 +107,7 @@ public final class FollowerLink {
       InjectedDelay delay,
       int connections,
       FlushScheduler turns,
-      LanePriority precedence,
+      SenderPriority precedence,
       Failover failover,
       long timeoutNanos) {
     this.follower = follower;
@@ -119,7 +119,7 @@ public final class FollowerLink {
     this.pinger = new Pinger(pool, networkRoundTrip, timeoutNanos);
     this.window = new SendWindow(networkRoundTrip, delay, connections);
     this.batches =
-        new BatchLane(
+        new BatchSender(
             turns,
             leading,
             encoder,
@@ -220,7 +220,7 @@ public final class FollowerLink {
     responseListener = listener;
   }
 
-  private void sendBatch(ByteBuf body, BatchLane.Progress progress) {
+  private void sendBatch(ByteBuf body, BatchSender.Progress progress) {
     pinger.onBatch();
     post(
         window.isProxied() ? Stream.NONE : Stream.DATA,

@@ -141,7 +141,7 @@ public final class Links implements Outbox {
     BatchEncoder encoder = new BatchEncoder(this::leader, loop);
     FlushScheduler turns = new FlushScheduler(loop, onSent);
     flushes = turns;
-    LanePriority priority = new LanePriority();
+    SenderPriority priority = new SenderPriority();
     for (String text : urls) {
       HttpUrl url = HttpUrl.parse(text).map(this::withRequiredTls).orElse(INVALID_URL);
       links.add(

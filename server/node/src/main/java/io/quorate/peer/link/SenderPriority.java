@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * every node less. The followers that respond fastest come first. One or two clients that wait for
  * each write are no load: all followers race for their writes. Owned by the leader's loop.
  */
-public final class LanePriority {
+public final class SenderPriority {
 
   /** The leader is under load from this many unconfirmed writes on. */
   private static final int LOAD_THRESHOLD = 3;
@@ -19,8 +19,8 @@ public final class LanePriority {
   /** How long the leader is considered under load after the threshold was last reached. */
   private static final long LOAD_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** The state of one follower's lane that determines its priority. */
-  interface Lane {
+  /** The state of one follower's sender that determines its priority. */
+  interface Sender {
 
     /**
      * Version of the newest write on its way to the follower; 0 if the link has a delay, because no
@@ -32,15 +32,15 @@ public final class LanePriority {
     boolean waitsSinceBefore(long nanos);
   }
 
-  /** The lanes of all followers, highest priority first. */
-  private final List<Lane> order = new ArrayList<>();
+  /** The senders of all followers, highest priority first. */
+  private final List<Sender> order = new ArrayList<>();
 
   private long loadedUntilNanos = System.nanoTime();
 
-  /** Puts a lane last: a new one, or one whose follower was lost. */
-  void putLast(Lane lane) {
-    order.remove(lane);
-    order.add(lane);
+  /** Puts a sender last: a new one, or one whose follower was lost. */
+  void putLast(Sender sender) {
+    order.remove(sender);
+    order.add(sender);
   }
 
   /** Records how many writes are unconfirmed now. */
@@ -55,15 +55,15 @@ public final class LanePriority {
   }
 
   /**
-   * Whether the newest write must go out on this lane at once. Lanes before it count only if they
+   * Whether the newest write must go out on this sender at once. Senders before it count only if they
    * were handed that write, too: a follower that is behind confirms nothing new for a while.
    *
    * @param quorum how many followers have to acknowledge the write
    */
-  boolean isNeeded(Lane lane, int quorum) {
+  boolean isNeeded(Sender sender, int quorum) {
     int before = 0;
-    for (int index = 0; order.get(index) != lane && before < quorum; index++) {
-      if (order.get(index).newestVersion() >= lane.newestVersion()) {
+    for (int index = 0; order.get(index) != sender && before < quorum; index++) {
+      if (order.get(index).newestVersion() >= sender.newestVersion()) {
         before++;
       }
     }
@@ -71,13 +71,13 @@ public final class LanePriority {
   }
 
   /**
-   * Records the response to a batch. The lane swaps positions with the first lane that still awaits
+   * Records the response to a batch. The sender swaps positions with the first sender that still awaits
    * the response to an earlier batch.
    *
    * @param sentNanos when the batch was sent
    */
-  void onResponse(Lane lane, long sentNanos) {
-    int own = order.indexOf(lane);
+  void onResponse(Sender sender, long sentNanos) {
+    int own = order.indexOf(sender);
     for (int index = 0; index < own; index++) {
       if (order.get(index).waitsSinceBefore(sentNanos)) {
         Collections.swap(order, index, own);

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What a lane measures for its batches, which the test sends. */
-final class BatchLaneTest {
+/** What a sender measures for its batches, which the test sends. */
+final class BatchSenderTest {
 
   private static final long ROUND_TRIP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -28,19 +28,19 @@ final class BatchLaneTest {
   private static final double ROUNDING = 1.001;
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
-  private final List<BatchLane.Progress> sent = new ArrayList<>();
+  private final List<BatchSender.Progress> sent = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
   private final Leader leader =
       Cores.singleNodeLeader(new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make());
-  private final LanePriority priority = new LanePriority();
+  private final SenderPriority priority = new SenderPriority();
   private final AtomicInteger notifications = new AtomicInteger();
   private final FlushScheduler turns =
       new FlushScheduler(channel.eventLoop(), notifications::incrementAndGet);
   private final InjectedDelay delay =
       new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0));
   private final NetworkRoundTrip network = new NetworkRoundTrip();
-  private final BatchLane lane =
-      new BatchLane(
+  private final BatchSender sender =
+      new BatchSender(
           turns,
           () -> leader,
           new BatchEncoder(() -> leader, channel.eventLoop()),
@@ -53,18 +53,18 @@ final class BatchLaneTest {
   /** The number of mutations in each batch sent. */
   private final List<Integer> sizes = new ArrayList<>();
 
-  private void recordBatch(ByteBuf body, BatchLane.Progress progress) {
+  private void recordBatch(ByteBuf body, BatchSender.Progress progress) {
     sizes.add(body.getInt(ReplicationFormat.APPEND_HEAD_BYTES));
     body.release();
     sent.add(progress);
   }
 
   private void append(long version) {
-    lane.append(
+    sender.append(
         new ProcessIdentity(1, 1), List.of(new Mutation(Key.of("k"), new byte[] {1}, 1, version)));
   }
 
-  /** Hands the lane one more write in each turn of the loop, through {@code last}. */
+  /** Hands the sender one more write in each turn of the loop, through {@code last}. */
   private void appendEachTurn(long version, long last) {
     append(version);
     if (version < last) {
@@ -80,8 +80,8 @@ final class BatchLaneTest {
     }
   }
 
-  /** Makes the lane send what it was handed, and returns the latest batch. */
-  private BatchLane.Progress sendOne(long version) {
+  /** Makes the sender send what it was handed, and returns the latest batch. */
+  private BatchSender.Progress sendOne(long version) {
     append(version);
     channel.runPendingTasks();
     assertThat(failures).isEmpty();
@@ -91,12 +91,12 @@ final class BatchLaneTest {
   @Test
   void roundTripIsMeasuredOncePerBatchFromSocketToResponse() {
     append(1);
-    BatchLane.Progress batch = sendOne(2);
+    BatchSender.Progress batch = sendOne(2);
     long beforeNanos = System.nanoTime();
     batch.sent();
     long afterNanos = System.nanoTime();
     batch.onResponse(afterNanos + ROUND_TRIP_NANOS);
-    RoundTrip measured = lane.roundTrip();
+    RoundTrip measured = sender.roundTrip();
     assertThat(sent).hasSize(1);
     assertThat(measured.count()).isOne();
     assertThat(measured.maxMicros())
@@ -107,29 +107,29 @@ final class BatchLaneTest {
   @Test
   void batchWithoutAResponseIsNotMeasured() {
     sendOne(1).sent();
-    lane.reset();
+    sender.reset();
     sendOne(2);
     assertThat(sent).hasSize(2);
-    assertThat(lane.roundTrip().count()).isZero();
+    assertThat(sender.roundTrip().count()).isZero();
   }
 
   @Test
   void responseBeforeTheBatchIsSentIsNotMeasured() {
     sendOne(1).onResponse(System.nanoTime());
-    assertThat(lane.roundTrip().count()).isZero();
+    assertThat(sender.roundTrip().count()).isZero();
     sendOne(2);
     assertThat(sent).hasSize(2);
   }
 
   @Test
   void batchIsReusedOnlyAfterBothCallbacksAndStartsAfresh() {
-    BatchLane.Progress first = sendOne(1);
+    BatchSender.Progress first = sendOne(1);
     first.sent();
     first.onResponse(System.nanoTime());
-    lane.reset();
+    sender.reset();
     assertThat(sendOne(2)).isSameAs(first);
     first.onResponse(System.nanoTime());
-    assertThat(lane.hasBatchInFlight()).isFalse();
+    assertThat(sender.hasBatchInFlight()).isFalse();
     assertThat(sendOne(3)).isNotSameAs(first);
   }
 
@@ -164,10 +164,10 @@ final class BatchLaneTest {
   @Test
   void noBatchIsEncodedWhileTheSocketIsFull() {
     network.add(ROUND_TRIP_NANOS);
-    lane.append(
+    sender.append(
         new ProcessIdentity(1, 1),
-        List.of(new Mutation(Key.of("k"), new byte[BatchLane.BATCH_BYTES], 1, 1)));
-    BatchLane.Progress large = sendOne(2);
+        List.of(new Mutation(Key.of("k"), new byte[BatchSender.BATCH_BYTES], 1, 1)));
+    BatchSender.Progress large = sendOne(2);
     assertThat(sent).hasSize(1);
     large.sent();
     runTurns(1);
@@ -202,17 +202,17 @@ final class BatchLaneTest {
   @Test
   void largeBatchIsNeverHeldBack() {
     priority.recordUnconfirmed(3, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
-    lane.append(
+    sender.append(
         new ProcessIdentity(1, 1),
-        List.of(new Mutation(Key.of("k"), new byte[BatchLane.BATCH_BYTES], 1, 1)));
-    lane.flush();
+        List.of(new Mutation(Key.of("k"), new byte[BatchSender.BATCH_BYTES], 1, 1)));
+    sender.flush();
 
     assertThat(sizes).containsExactly(1);
   }
 
   @Test
   void logIsNotifiedWhenTheNewestWriteLeaves() {
-    BatchLane.Progress first = sendOne(1);
+    BatchSender.Progress first = sendOne(1);
     assertThat(notifications).hasValue(1);
 
     append(2);
@@ -230,7 +230,7 @@ final class BatchLaneTest {
   @Test
   void logDoesNotWaitForAWriteThatWasDropped() {
     append(1);
-    lane.reset();
+    sender.reset();
 
     assertThat(turns.isNewestWriteUnsent()).isFalse();
     assertThat(notifications).hasValue(1);

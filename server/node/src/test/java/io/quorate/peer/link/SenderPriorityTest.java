@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class LanePriorityTest {
+final class SenderPriorityTest {
 
   private static final long NOT_WAITING = Long.MAX_VALUE;
 
-  /** A lane whose state the test sets. */
-  private static final class Lane implements LanePriority.Lane {
+  /** A sender whose state the test sets. */
+  private static final class Sender implements SenderPriority.Sender {
     private long newestVersion = 7;
     private long waitsSinceNanos = NOT_WAITING;
 
@@ -27,18 +27,18 @@ final class LanePriorityTest {
     }
   }
 
-  private final LanePriority priority = new LanePriority();
-  private final Lane first = new Lane();
-  private final Lane second = new Lane();
-  private final Lane third = new Lane();
+  private final SenderPriority priority = new SenderPriority();
+  private final Sender first = new Sender();
+  private final Sender second = new Sender();
+  private final Sender third = new Sender();
 
   @BeforeEach
-  void addLanes() {
+  void addSenders() {
     Stream.of(first, second, third).forEach(priority::putLast);
   }
 
-  private List<Lane> needed(int quorum) {
-    return Stream.of(first, second, third).filter(lane -> priority.isNeeded(lane, quorum)).toList();
+  private List<Sender> needed(int quorum) {
+    return Stream.of(first, second, third).filter(sender -> priority.isNeeded(sender, quorum)).toList();
   }
 
   @Test
@@ -61,7 +61,7 @@ final class LanePriorityTest {
   }
 
   @Test
-  void laneThatIsBehindDoesNotCount() {
+  void senderThatIsBehindDoesNotCount() {
     first.newestVersion = 6;
     assertThat(needed(1)).containsExactly(first, second);
   }
@@ -74,7 +74,7 @@ final class LanePriorityTest {
   }
 
   @Test
-  void laneThatRespondsToALaterBatchFirstOvertakes() {
+  void senderThatRespondsToALaterBatchFirstOvertakes() {
     first.waitsSinceNanos = 100;
     priority.onResponse(third, 200);
     assertThat(needed(1)).containsExactly(third);
@@ -82,7 +82,7 @@ final class LanePriorityTest {
   }
 
   @Test
-  void laneThatWaitsForALaterBatchKeepsItsPosition() {
+  void senderThatWaitsForALaterBatchKeepsItsPosition() {
     first.waitsSinceNanos = 300;
     priority.onResponse(third, 200);
     assertThat(needed(1)).containsExactly(first);

@@ -16,13 +16,13 @@ import io.netty.handler.codec.http.HttpStatusClass;
 final class AnyResponseHandler extends SimpleChannelInboundHandler<FullHttpResponse> {
   private static final int MAX_BODY_BYTES = 64 << 20;
 
-  private final ResponseDecoder.Receiver receiver;
+  private final LoadResponseDecoder.Receiver receiver;
 
-  private AnyResponseHandler(ResponseDecoder.Receiver receiver) {
+  private AnyResponseHandler(LoadResponseDecoder.Receiver receiver) {
     this.receiver = receiver;
   }
 
-  static void install(ChannelPipeline pipeline, ResponseDecoder.Receiver receiver) {
+  static void install(ChannelPipeline pipeline, LoadResponseDecoder.Receiver receiver) {
     pipeline.addLast(
         new HttpResponseDecoder(),
         new HttpObjectAggregator(MAX_BODY_BYTES),

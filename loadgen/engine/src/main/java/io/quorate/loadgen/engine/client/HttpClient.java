@@ -115,7 +115,7 @@ public final class HttpClient implements AutoCloseable {
         node,
         access,
         responseTimeout,
-        (pipeline, receiver) -> pipeline.addLast(new ResponseDecoder(receiver)));
+        (pipeline, receiver) -> pipeline.addLast(new LoadResponseDecoder(receiver)));
   }
 
   /**

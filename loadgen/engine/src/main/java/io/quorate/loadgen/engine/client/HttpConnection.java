@@ -54,7 +54,7 @@ public final class HttpConnection implements AutoCloseable {
       NodeUrl node,
       ClientAccess access,
       Duration responseTimeout,
-      BiConsumer<ChannelPipeline, ResponseDecoder.Receiver> addDecoder) {
+      BiConsumer<ChannelPipeline, LoadResponseDecoder.Receiver> addDecoder) {
     this.loop = loop;
     this.clock = clock;
     this.node = node;
@@ -201,7 +201,7 @@ public final class HttpConnection implements AutoCloseable {
         });
   }
 
-  private final class ResponseReceiver implements ResponseDecoder.Receiver {
+  private final class ResponseReceiver implements LoadResponseDecoder.Receiver {
     private final Channel from;
 
     ResponseReceiver(Channel from) {

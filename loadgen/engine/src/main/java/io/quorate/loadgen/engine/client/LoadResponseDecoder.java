@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A node never sends a chunked body, nor one that ends with the connection. A peer that does is not
  * a node, and its connection is abandoned.
  */
-final class ResponseDecoder extends ByteToMessageDecoder {
+final class LoadResponseDecoder extends ByteToMessageDecoder {
   private static final int MAX_HEAD_BYTES = 64 << 10;
   private static final int MAX_BODY_BYTES = 4 << 20;
   private static final int NOT_A_NUMBER = -1;
@@ -63,7 +63,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   private boolean headRead;
   private boolean failed;
 
-  ResponseDecoder(Receiver receiver) {
+  LoadResponseDecoder(Receiver receiver) {
     this.receiver = receiver;
   }
 

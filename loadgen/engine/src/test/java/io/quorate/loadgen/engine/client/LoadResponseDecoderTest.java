@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class ResponseDecoderTest implements ResponseDecoder.Receiver {
+final class LoadResponseDecoderTest implements LoadResponseDecoder.Receiver {
   private static final String WRITTEN =
       "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\netag: \"3.4711\"\r\n"
           + "content-length: 4\r\n\r\n{12}";
 
   private final List<String> received = new ArrayList<>();
   private boolean wantsBody = true;
-  private final EmbeddedChannel channel = new EmbeddedChannel(new ResponseDecoder(this));
+  private final EmbeddedChannel channel = new EmbeddedChannel(new LoadResponseDecoder(this));
 
   @Override
   public boolean wantsBody() {

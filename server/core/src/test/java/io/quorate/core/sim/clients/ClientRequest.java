@@ -156,7 +156,7 @@ public final class ClientRequest implements Waiter {
   @Override
   public void onProposed(long nowNanos) {
     oracle.observePolicy(node);
-    oracle.observeAppended(node); // a write that is held for a handover has not reached a link yet
+    oracle.observeAppended(node); // a write that is held for a successor has not reached a link yet
     Ledger ledger = oracle.ledgerOf(node);
     if (ledger != null) {
       Copies.onProposed(this, ledger);

@@ -327,8 +327,8 @@ public final class RuleMutants {
             "writes with the default quorum are not throttled",
             Invariant.FLOOD_IS_BOUNDED,
             "BackPressure.java",
-            "lane.isForLocks()",
-            "!lane.hasSmallerQuorum()"),
+            "writeClass.isForLocks()",
+            "!writeClass.hasSmallerQuorum()"),
         Mutant.of(
             "a leader that has once served ends every pre-vote",
             Invariant.UNHEARD_LEADER_YIELDS,
