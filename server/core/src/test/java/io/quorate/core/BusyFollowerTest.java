@@ -150,11 +150,11 @@ final class BusyFollowerTest {
       append(5, 1);
       assertThat(replies)
           .containsExactly(
-              "1 UNEXPECTED_CHUNK",
-              "2 UNEXPECTED_CHUNK",
-              "3 UNEXPECTED_CHUNK",
-              "4 UNEXPECTED_CHUNK",
-              "5 UNEXPECTED_CHUNK");
+              "1 SEND_AGAIN",
+              "2 SEND_AGAIN",
+              "3 SEND_AGAIN",
+              "4 SEND_AGAIN",
+              "5 SEND_AGAIN");
     }
   }
 
@@ -164,7 +164,7 @@ final class BusyFollowerTest {
     for (int sent = 0; sent < WINDOW_BYTES / 100; sent++) {
       node.peers().onAppend(new Append(FIRST, PROCESS, 0, 0, List.of()), reply -> {}, 0);
     }
-    assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK");
+    assertThat(replies).containsExactly("1 SEND_AGAIN");
   }
 
   @Test
@@ -175,6 +175,6 @@ final class BusyFollowerTest {
     node.tick(TIMEOUT_NANOS);
     assertThat(replies).isEmpty();
     node.tick(TIMEOUT_NANOS + 1);
-    assertThat(replies).containsExactly("1 UNEXPECTED_CHUNK", "2 ACCEPTED");
+    assertThat(replies).containsExactly("1 SEND_AGAIN", "2 ACCEPTED");
   }
 }

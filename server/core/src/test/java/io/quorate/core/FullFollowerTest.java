@@ -177,7 +177,7 @@ final class FullFollowerTest {
     for (int number = 0; number < KEYS - 1; number++) {
       assertThat(sendChunk(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
     }
-    assertThat(append(put("late", 1, KEYS + 1))).isEqualTo(Reply.Verdict.UNEXPECTED_CHUNK);
+    assertThat(append(put("late", 1, KEYS + 1))).isEqualTo(Reply.Verdict.SEND_AGAIN);
     assertThat(state.appliedVersion()).isEqualTo(KEYS);
   }
 

@@ -152,7 +152,7 @@ final class SnapshotAtomicityTest {
     state.collectTombstones();
     var old = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
     var chunk = new SnapshotChunk(old, process, 0, true, List.of(mutation("a", "before", 1, 1)));
-    assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.UNEXPECTED_CHUNK);
+    assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.SEND_AGAIN);
     assertThat(state.store().newest(A)).as("deleted, and its tombstone collected").isNull();
     assertThat(state.incoming().isInProgress()).isFalse();
   }

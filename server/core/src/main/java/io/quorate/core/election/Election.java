@@ -272,7 +272,9 @@ public final class Election {
         requestVotes(nowNanos);
         boolean awaited = awaitsOwnVote;
         awaitsOwnVote = awaitsDisk();
-        progressNanos = awaited && !awaitsOwnVote ? nowNanos : progressNanos;
+        if (awaited && !awaitsOwnVote) {
+          progressNanos = nowNanos;
+        }
         decideVote(nowNanos);
         giveUpWhenStuck(nowNanos);
       }
@@ -430,7 +432,9 @@ public final class Election {
     }
     boolean alreadyVoted = from.hasVotedFor(leadership);
     collector.onReply(from, reply, nowNanos);
-    progressNanos = !alreadyVoted && from.hasVotedFor(leadership) ? nowNanos : progressNanos;
+    if (!alreadyVoted && from.hasVotedFor(leadership)) {
+      progressNanos = nowNanos;
+    }
     loseIfVoteFailed(collector);
     decideVote(nowNanos);
   }
@@ -491,7 +495,13 @@ public final class Election {
     advanceStage(Stage.PULLING, Stage.PERSISTING, nowNanos);
     // The node leads only once the pulled state and the epoch are persisted. Otherwise it would
     // count itself as a holder of inherited writes that a crash could still take from it.
-    persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
+    persistence.afterPersisted(this::winUnlessLost);
+  }
+
+  private void winUnlessLost() {
+    if (stage == Stage.PERSISTING) {
+      stage = Stage.WON;
+    }
   }
 
   /** Handles the reply to a pull. The chunk is null if the peer refused. */

@@ -162,7 +162,7 @@ final class Peer {
           "has a different LEASE_MS from this node, or only one of them has DATA_DIR=none";
       case OTHER_LEADERSHIP ->
           "has voted for another candidate in epoch " + reply.votedFor().epoch();
-      case WRONG_PROCESS, UNEXPECTED_CHUNK -> "has restarted";
+      case WRONG_PROCESS, SEND_AGAIN -> "has restarted";
       case FULL -> Reply.NO_CAPACITY;
       case STALE_MEMBERSHIP -> "has a newer membership";
     };

@@ -195,7 +195,7 @@ public final class Follower {
 
   /** As {@link #tryAppend}, for an append that cannot wait: a busy log refuses it. */
   public Reply onAppend(Append append, long nowNanos) {
-    return orRefusal(tryAppend(append, nowNanos), nowNanos);
+    return orSendAgain(tryAppend(append, nowNanos), nowNanos);
   }
 
   /**
@@ -221,7 +221,7 @@ public final class Follower {
       return fit == Fit.BUSY ? null : reply(Reply.Verdict.FULL, nowNanos);
     }
     if (!mutations.isEmpty() && state.incoming().supersedes(mutations.get(0).version())) {
-      return reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
+      return reply(Reply.Verdict.SEND_AGAIN, nowNanos);
     }
     state.applyAll(mutations, write -> arrivals.record(write, state));
     VersionRanges acknowledged = new VersionRanges();
@@ -235,12 +235,12 @@ public final class Follower {
 
   /** As {@link #trySnapshot}, for a chunk that cannot wait: a busy log refuses it. */
   public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
-    return orRefusal(trySnapshot(chunk, nowNanos), nowNanos);
+    return orSendAgain(trySnapshot(chunk, nowNanos), nowNanos);
   }
 
-  /** The verdict makes the leader send again. With FULL, it would also report a full disk. */
-  private Reply orRefusal(@Nullable Reply reply, long nowNanos) {
-    return reply == null ? reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos) : reply;
+  /** A busy log is not FULL, which would make the leader report a full disk. */
+  private Reply orSendAgain(@Nullable Reply reply, long nowNanos) {
+    return reply == null ? reply(Reply.Verdict.SEND_AGAIN, nowNanos) : reply;
   }
 
   /**
@@ -270,7 +270,7 @@ public final class Follower {
     }
     if (install == null || !install.expects(chunk)) {
       boolean duplicate = install != null && install.hasReceived(chunk);
-      return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
+      return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.SEND_AGAIN, nowNanos);
     }
     receive(chunk);
     return reply(Reply.Verdict.ACCEPTED, nowNanos);

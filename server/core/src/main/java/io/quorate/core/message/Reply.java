@@ -30,8 +30,11 @@ public sealed interface Reply permits HeartbeatReply, VoteReply, Acknowledgement
      * entered this epoch, or has data of another leadership.
      */
     OTHER_LEADERSHIP,
-    /** The node does not expect this snapshot chunk, or cannot take this append or chunk yet. */
-    UNEXPECTED_CHUNK,
+    /**
+     * The node cannot take this append or snapshot chunk now: its log is busy, or the request does
+     * not fit the snapshot that it is receiving. The leader backs off, and sends again.
+     */
+    SEND_AGAIN,
     /** The node cannot vote yet, because a leader may still hold a read lease from it. */
     BLOCKED_BY_READ_LEASE,
     /** The node has a different minimum write quorum. */

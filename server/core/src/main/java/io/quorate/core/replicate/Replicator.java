@@ -300,7 +300,7 @@ public final class Replicator {
         follower.problem = new FollowerProblem.Other(Reply.NO_CAPACITY);
       }
       case WRONG_PROCESS,
-          UNEXPECTED_CHUNK,
+          SEND_AGAIN,
           BLOCKED_BY_READ_LEASE,
           MIN_WRITE_QUORUM_MISMATCH,
           READ_LEASE_MISMATCH,

@@ -326,7 +326,7 @@ public final class ReplyFormat {
       case ACCEPTED -> 0;
       case WRONG_PROCESS -> 1;
       case OTHER_LEADERSHIP -> 2;
-      case UNEXPECTED_CHUNK -> 3;
+      case SEND_AGAIN -> 3;
       case BLOCKED_BY_READ_LEASE -> 4;
       case MIN_WRITE_QUORUM_MISMATCH -> 5;
       case READ_LEASE_MISMATCH -> 7;
@@ -340,7 +340,7 @@ public final class ReplyFormat {
       case 0 -> Reply.Verdict.ACCEPTED;
       case 1 -> Reply.Verdict.WRONG_PROCESS;
       case 2 -> Reply.Verdict.OTHER_LEADERSHIP;
-      case 3 -> Reply.Verdict.UNEXPECTED_CHUNK;
+      case 3 -> Reply.Verdict.SEND_AGAIN;
       case 4 -> Reply.Verdict.BLOCKED_BY_READ_LEASE;
       case 5 -> Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
       case 7 -> Reply.Verdict.READ_LEASE_MISMATCH;
