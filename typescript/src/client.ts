@@ -31,10 +31,10 @@ import { Store } from "./core/store.js";
 import type { Filter } from "./core/stream.js";
 import { Subscription } from "./core/subscription.js";
 import { Transactions } from "./core/transactions.js";
-import type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
-import { newItem, Op } from "./operations.js";
+import type { Cache, Election, Lock, Registration, Transaction, Watch } from "./handles.js";
+import type { Lease } from "./lease.js";
+import { type AddOptions, newItem, Op, type PutOptions } from "./operations.js";
 import type {
-  AddOptions,
   CallOptions,
   CampaignOptions,
   ChildrenOptions,
@@ -43,7 +43,6 @@ import type {
   LeaseOptions,
   ListOptions,
   LockOptions,
-  PutOptions,
   RangeOptions,
   WatchOptions,
   WriteOptions,

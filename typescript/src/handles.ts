@@ -1,9 +1,10 @@
 /** The objects that calls open. Each one ends with `await using`, and at the latest when its client is closed. */
 
 import type { QuorateError } from "./errors.js";
-import type { Op } from "./operations.js";
-import type { CallOptions, Conditions, Expiry } from "./options.js";
-import type { BatchResult, Entry, Revision, Value, WatchEvent, WriteResult } from "./values.js";
+import type { Renewed } from "./lease.js";
+import type { Expiry, Op } from "./operations.js";
+import type { CallOptions } from "./options.js";
+import type { BatchResult, Entry, Revision, Value, WatchEvent } from "./values.js";
 
 /** Yields confirmed writes, each once and in order. Leaving a `for await` loop closes the watch. */
 export interface Watch extends AsyncIterableIterator<WatchEvent>, AsyncDisposable {
@@ -53,23 +54,6 @@ export interface Cache extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** A key that the client renews until it is released or lost. */
-interface Renewed extends AsyncDisposable {
-  readonly key: string;
-
-  /** Whether the key cannot have expired yet, and is not known to be deleted. Closing also makes this false. */
-  readonly held: boolean;
-
-  /**
-   * Aborted once the key is lost, with a LockLostError as the reason, or is released. Both are final. For the task of
-   * `withLock` or `campaign`, it is also aborted when that should stop, while the lock is still renewed.
-   */
-  readonly signal: AbortSignal;
-
-  /** Deletes the key. Never throws: after a failure, the client warns, and the key expires. */
-  release(): Promise<void>;
-}
-
 export interface Lock extends Renewed {
   /** A fencing token for other systems, larger than that of every earlier holder. */
   readonly token: number;
@@ -83,18 +67,6 @@ export interface Lock extends Renewed {
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
    */
   write(operations: Iterable<Op>, options?: CallOptions): Promise<BatchResult>;
-}
-
-/** The cluster deletes the keys that are attached to a lease when the lease is released or expires. */
-export interface Lease extends Renewed {
-  /**
-   * Stores a value that is attached to this lease.
-   *
-   * @throws {ConditionFailedError} The lease has ended, or a condition does not hold.
-   * @throws {NotAppliedError} The write was refused, or has found no leader or quorum in time.
-   * @throws {UnknownOutcomeError} The write may be applied, now or later.
-   */
-  put(key: string, value: Value, options?: Conditions & CallOptions): Promise<WriteResult>;
 }
 
 /** One candidate of a leader election. */

@@ -13,8 +13,9 @@ export {
   UnavailableError,
   UnknownOutcomeError,
 } from "./errors.js";
-export type { Cache, Election, Lease, Lock, Registration, Transaction, Watch } from "./handles.js";
-export { Op } from "./operations.js";
+export type { Cache, Election, Lock, Registration, Transaction, Watch } from "./handles.js";
+export type { Lease } from "./lease.js";
+export { type AddOptions, type Expiry, Op, type PutOptions } from "./operations.js";
 export type * from "./options.js";
 export type * from "./reports.js";
 export { BatchResult, Entry, Revision, type Value, type WatchEvent, type WriteResult } from "./values.js";

@@ -12,9 +12,25 @@ import {
 } from "./arguments.js";
 import { brand } from "./brand.js";
 import type { Item } from "./core/item.js";
-import type { Lease } from "./handles.js";
-import type { AddOptions, Conditions, PutOptions } from "./options.js";
+import type { Lease } from "./lease.js";
+import type { Conditions } from "./options.js";
 import type { Revision, Value } from "./values.js";
+
+export interface Expiry {
+  /** The time to live, or "keep" for that of the old value, which must then exist. */
+  readonly ttl?: number | "keep" | undefined;
+  /** How much longer the value may live through an outage of the cluster. */
+  readonly grace?: number | undefined;
+  /** The lease with which the value is deleted, or its key. */
+  readonly lease?: Lease | string | undefined;
+}
+
+export interface PutOptions extends Conditions, Expiry {}
+
+export interface AddOptions extends PutOptions {
+  /** A time to live that applies only if this write creates the counter. */
+  readonly ttlIfNew?: number | undefined;
+}
 
 const PUT = [...CONDITIONS, ...EXPIRY];
 const ADD = [...PUT, "ttlIfNew"];

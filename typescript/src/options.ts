@@ -1,6 +1,5 @@
 /** The options of the client and its calls. Durations are milliseconds. */
 
-import type { Lease } from "./handles.js";
 import type { CallReport, LeaderChange } from "./reports.js";
 import type { Revision, Value } from "./values.js";
 
@@ -85,22 +84,6 @@ export interface Conditions {
   readonly ifAbsent?: boolean | undefined;
   /** The key must have this value. */
   readonly ifValue?: Value;
-}
-
-export interface Expiry {
-  /** The time to live, or "keep" for that of the old value, which must then exist. */
-  readonly ttl?: number | "keep" | undefined;
-  /** How much longer the value may live through an outage of the cluster. */
-  readonly grace?: number | undefined;
-  /** The lease with which the value is deleted, or its key. */
-  readonly lease?: Lease | string | undefined;
-}
-
-export interface PutOptions extends Conditions, Expiry {}
-
-export interface AddOptions extends PutOptions {
-  /** A time to live that applies only if this write creates the counter. */
-  readonly ttlIfNew?: number | undefined;
 }
 
 export interface RangeOptions extends CallOptions {

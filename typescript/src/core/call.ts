@@ -9,16 +9,20 @@ import { closedError, QuorateError, RejectedError, UnavailableError } from "../e
 import { MalformedError } from "../json.js";
 import type { CallKind } from "../reports.js";
 import { Backoff } from "./backoff.js";
-import type { Calls } from "./calls.js";
 import { FOLLOWER_READS, groupOf } from "./groups.js";
+import type { RouteMonitor } from "./monitor.js";
 import { isInterruption, NetworkError } from "./network-error.js";
 import type { Route } from "./probe.js";
 import { isQueueFull, refusal, statusOf } from "./refusals.js";
 import { kindOf } from "./reporter.js";
 import type { Request } from "./requests.js";
+import type { Resources } from "./resources.js";
+import type { Router } from "./router.js";
 import type { Scope } from "./scope.js";
 import { now, TIMER_SLACK_MS } from "./time.js";
 import type { Reply } from "./sender.js";
+import type { Settings } from "./settings.js";
+import type { Transport } from "./transport.js";
 import type { Write } from "./writes.js";
 
 const FIRST_ATTEMPT_MS = 2000; // short, to get away from a frozen node
@@ -29,11 +33,20 @@ export const RESPONSE_GRACE_MS = 1000; // how long after a node's own timeout it
 /** Converts a 200, and throws MalformedError unless a node has sent it. */
 export type Parser<T> = (reply: Reply, route: Route) => T;
 
+/** What a call needs of its client. */
+export interface CallContext {
+  readonly settings: Settings;
+  readonly transport: Transport;
+  readonly router: Router;
+  readonly resources: Resources;
+  monitor(route: Route): RouteMonitor;
+}
+
 export class Call<T> {
   readonly scope: Scope;
   /** How many times the request was given to a sender. */
   attempts = 0;
-  protected readonly calls: Calls;
+  protected readonly context: CallContext;
   protected request: Request;
   readonly #parse: Parser<T>;
   readonly #write: Write | undefined;
@@ -42,13 +55,13 @@ export class Call<T> {
   #needsForwarding: boolean;
   #failure: QuorateError | undefined;
 
-  constructor(calls: Calls, request: Request, parse: Parser<T>, scope: Scope, write?: Write) {
-    this.calls = calls;
+  constructor(context: CallContext, request: Request, parse: Parser<T>, scope: Scope, write?: Write) {
+    this.context = context;
     this.request = request;
     this.scope = scope;
     this.#parse = parse;
     this.#write = write;
-    this.#needsForwarding = calls.settings.isBrowser; // a redirect that the browser hides would put a write in doubt
+    this.#needsForwarding = context.settings.isBrowser; // a redirect that the browser hides would put a write in doubt
   }
 
   get kind(): CallKind {
@@ -56,7 +69,7 @@ export class Call<T> {
   }
 
   async run(start: number): Promise<T> {
-    const { settings, router } = this.calls;
+    const { settings, router } = this.context;
     const deadline = Math.min(start + settings.timeout + (this.request.hold ?? 0), this.scope.deadline);
     const backoff = new Backoff(deadline, this.scope.signal);
     for (;;) {
@@ -116,13 +129,13 @@ export class Call<T> {
     const earlierAttempts = this.attempts;
     const request = this.#forAttempt(route, timeout, group);
     const send = (scope: Scope): Promise<Reply> =>
-      this.calls.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, scope);
+      this.context.transport.send(route.url, request, timeout + RESPONSE_GRACE_MS, scope);
     let reply: Reply;
     try {
-      reply = await (this.#timedOutInQueue ? this.calls.monitor(route).guard(this.scope, send) : send(this.scope));
+      reply = await (this.#timedOutInQueue ? this.context.monitor(route).guard(this.scope, send) : send(this.scope));
     } catch (error) {
       if (!(error instanceof NetworkError)) {
-        this.calls.router.doubt(route);
+        this.context.router.doubt(route);
         throw error;
       }
       if (this.attempts > earlierAttempts && error.kind !== "lost") {
@@ -154,7 +167,7 @@ export class Call<T> {
 
   #checkOpen(): void {
     this.scope.signal?.throwIfAborted();
-    if (this.calls.resources.isClosed && !this.scope.isBackground) {
+    if (this.context.resources.isClosed && !this.scope.isBackground) {
       throw closedError();
     }
   }
@@ -177,7 +190,7 @@ export class Call<T> {
     if (error.code === "queue_timeout") {
       this.#timedOutInQueue = true;
     } else if (route && status !== 429) {
-      this.calls.router.abandon(route);
+      this.context.router.abandon(route);
     }
     // The node or the link may only be slow.
     if (now() + TIMER_SLACK_MS >= started + this.#attemptLimit) {
@@ -190,7 +203,7 @@ export class Call<T> {
   }
 
   async #hasNewToken(error: RejectedError, refused: string | undefined, deadline: number): Promise<boolean> {
-    const { token, warn } = this.calls.settings;
+    const { token, warn } = this.context.settings;
     if (statusOf(error) !== 401 || !token.canChange) {
       return false;
     }

@@ -9,7 +9,7 @@ import {
   UnknownOutcomeError,
 } from "../errors.js";
 import { Admission } from "./admission.js";
-import { Call, type Parser } from "./call.js";
+import { Call, type CallContext, type Parser } from "./call.js";
 import type { Item } from "./item.js";
 import { RouteMonitor } from "./monitor.js";
 import type { Route } from "./probe.js";
@@ -23,7 +23,7 @@ import { now } from "./time.js";
 import { Transport } from "./transport.js";
 import { type Slot, Write } from "./writes.js";
 
-export class Calls {
+export class Calls implements CallContext {
   readonly settings: Settings;
   readonly transport: Transport;
   readonly reporter: Reporter;

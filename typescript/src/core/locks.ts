@@ -1,7 +1,8 @@
 /** The application's view of a claim. */
 
 import { CALL, checkedValue, checkOptions, CONDITIONS } from "../arguments.js";
-import type { Lease, Lock } from "../handles.js";
+import type { Lock } from "../handles.js";
+import type { Lease } from "../lease.js";
 import { newItem, Op } from "../operations.js";
 import type { CallOptions, Conditions } from "../options.js";
 import type { BatchResult, Value, WriteResult } from "../values.js";

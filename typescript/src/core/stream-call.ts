@@ -21,6 +21,7 @@ export function openStream(calls: Calls, filter: Filter, after: Revision | undef
 
 /** Prefers the leader, whose events are the earliest. Tries the others if it lacks capacity or history. */
 class StreamCall extends Call<Stream> {
+  readonly #calls: Calls;
   readonly #filter: Filter;
   #hasStart: boolean;
   /** The latest refusal of a node that is full. */
@@ -38,6 +39,7 @@ class StreamCall extends Call<Stream> {
 
   constructor(calls: Calls, filter: Filter, after: Revision | undefined, scope: Scope) {
     super(calls, watchRequest(filter, after), (reply, route) => toStream(calls, reply, route), scope);
+    this.#calls = calls;
     this.#filter = filter;
     this.#hasStart = after !== undefined;
   }
@@ -52,7 +54,7 @@ class StreamCall extends Call<Stream> {
   }
 
   override async attempt(route: Route, timeout: number): Promise<Stream> {
-    const preferred = this.calls.router.hasLagged(route) && (await this.#attemptOthers(route, timeout));
+    const preferred = this.#calls.router.hasLagged(route) && (await this.#attemptOthers(route, timeout));
     try {
       return preferred || (await super.attempt(route, timeout));
     } catch (error) {
@@ -80,7 +82,7 @@ class StreamCall extends Call<Stream> {
   }
 
   async #attemptOthers(known: Route, timeout: number): Promise<Stream | undefined> {
-    const { others, isComplete } = await this.calls.router.findOthers(known, this.scope.signal);
+    const { others, isComplete } = await this.#calls.router.findOthers(known, this.scope.signal);
     this.#isUndecided = !isComplete;
     if (others.length > 0 && !this.#hasStart) {
       // A follower that lags would start with writes from before this call.
@@ -128,7 +130,7 @@ class StreamCall extends Call<Stream> {
   #leadersPosition(): Promise<Revision> {
     const prefix = "key" in this.#filter ? this.#filter.key : this.#filter.prefix;
     const listing = getRequest("/v1/kv", { prefix, limit: 1, consistency: "confirmed" });
-    return this.calls.read(listing, ({ json }) => asRevision(json.revision), this.scope);
+    return this.#calls.read(listing, ({ json }) => asRevision(json.revision), this.scope);
   }
 }
 

@@ -3,8 +3,8 @@
 import { checkedKey, checkedValue, checkOptions, EXPIRY } from "../arguments.js";
 import { ConditionFailedError, QuorateError, UnavailableError, UnknownOutcomeError } from "../errors.js";
 import type { Transaction } from "../handles.js";
-import { newItem } from "../operations.js";
-import type { Expiry, Quorum } from "../options.js";
+import { type Expiry, newItem } from "../operations.js";
+import type { Quorum } from "../options.js";
 import { Entry, NO_REVISION, type Value } from "../values.js";
 import { Backoff } from "./backoff.js";
 import { type Item, needsRevision } from "./item.js";

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,10 +29,6 @@ public final class KeyValue {
     this.expiresAtMillis = 0;
     this.graceMillis = 0;
     this.lease = null;
-  }
-
-  KeyValue(JsonObject json) {
-    this(json, Results.revision(json));
   }
 
   KeyValue(JsonObject json, Revision revision) {

@@ -19,8 +19,8 @@ final class PackageAccess extends Access {
   }
 
   @Override
-  public KeyValue newEntry(JsonObject json) {
-    return new KeyValue(json);
+  public KeyValue newEntry(JsonObject json, Revision revision) {
+    return new KeyValue(json, revision);
   }
 
   @Override

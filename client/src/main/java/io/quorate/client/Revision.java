@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.client.call.Results;
+import io.quorate.client.call.RevisionText;
 
 /** A write's place in the order of all writes. */
 public record Revision(long epoch, long version) implements Comparable<Revision> {
@@ -13,7 +13,7 @@ public record Revision(long epoch, long version) implements Comparable<Revision>
    * @throws IllegalArgumentException for any other text
    */
   public static Revision parse(String text) {
-    Revision revision = Results.tryParseRevision(text);
+    Revision revision = RevisionText.parse(text, Revision::new);
     if (revision == null) {
       throw new IllegalArgumentException("'" + text + "' is not a revision such as 1.42");
     }

@@ -31,7 +31,7 @@ public abstract class Access {
 
   public abstract Request applyQuorum(Quorum quorum, Request request);
 
-  public abstract KeyValue newEntry(JsonObject json);
+  public abstract KeyValue newEntry(JsonObject json, Revision revision);
 
   public abstract KeyValue newEntry(String key, byte[] value, Revision revision);
 

@@ -2,7 +2,6 @@ package io.quorate.client.call;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.client.Operation;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.client.thread.WeakBuffersFactory;
@@ -16,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link Operation} consists of, and its encoding in a request. Texts are as the API takes
+ * What an {@code Operation} consists of, and its encoding in a request. Texts are as the API takes
  * them, and empty for none.
  *
  * @param value for an add, the amount in decimal

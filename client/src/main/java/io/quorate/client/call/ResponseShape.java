@@ -43,13 +43,13 @@ public enum ResponseShape {
       case KEY_PAGE, VALUE_PAGE ->
           hasNext(json)
               && json.isArray("keys")
-              && Results.isRevision(json.getString("revision", "0.0"))
+              && RevisionText.isValid(json.getString("revision", "0.0"))
               && json.getObjects("keys").stream()
                   .allMatch(entry -> isEntry(entry, this == VALUE_PAGE));
       case COUNT ->
-          json.getLong("count", -1) >= 0 && Results.isRevision(json.getString("revision", ""));
+          json.getLong("count", -1) >= 0 && RevisionText.isValid(json.getString("revision", ""));
       case WRITE_STATUS -> isAcknowledged(json) && json.has("key") && json.has("confirmed");
-      case WATCH_START -> Results.isRevision(json.getString("after", ""));
+      case WATCH_START -> RevisionText.isValid(json.getString("after", ""));
       case STATUS -> json.has("role") && json.has("incarnation") && json.has("last_version");
       case STREAM -> false;
     };

@@ -7,26 +7,15 @@ import io.quorate.client.WriteResult;
 import io.quorate.client.WriteStatus;
 import io.quorate.client.http.JsonObject;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts responses to the types that applications get. */
 public final class Results {
-  private static final Pattern REVISION = Pattern.compile("(\"?)([0-9]{1,18})\\.([0-9]{1,18})\\1");
-
   private Results() {}
 
   /** As {@link Revision#parse}; null if the text is no revision. */
   public static @Nullable Revision tryParseRevision(String text) {
-    Matcher parts = REVISION.matcher(text);
-    return parts.matches()
-        ? new Revision(Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)))
-        : null;
-  }
-
-  public static boolean isRevision(String text) {
-    return REVISION.matcher(text).matches();
+    return RevisionText.parse(text, Revision::new);
   }
 
   public static Revision revision(JsonObject json) {
@@ -54,6 +43,6 @@ public final class Results {
   }
 
   public static KeyValue entry(JsonObject json) {
-    return Access.get().newEntry(json);
+    return Access.get().newEntry(json, revision(json));
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.client.Revision;
 import io.quorate.client.call.ErrorCodes;
 import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
+import io.quorate.client.call.RevisionText;
 import io.quorate.client.http.JsonObject;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -65,7 +66,7 @@ public final class EventReader {
         }
       } else if (events.isEmpty() && fields.containsKey("id")) {
         String id = fields.getOrDefault("id", "");
-        if (!Results.isRevision(id)) {
+        if (!RevisionText.isValid(id)) {
           throw new IOException("the watch has a malformed event ID");
         }
         boolean heldBack = ErrorCodes.HELD_BACK.equals(fields.get("code"));
