@@ -1,5 +1,9 @@
 package io.quorate;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,13 +12,19 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import io.quorate.core.health.HandoverReason;
+import io.quorate.core.queue.WaitingWrite;
+import io.quorate.core.role.NodeListener;
+import io.quorate.core.role.RoleState;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the allowed dependencies between the packages of a node, in all three modules. */
+/** Checks the allowed dependencies between the packages of a node, and of the tools in server.jar. */
 final class ArchitectureTest {
 
   private static final JavaClasses SERVER =
@@ -27,9 +37,47 @@ final class ArchitectureTest {
                       && !location.contains("/io/quorate/command/"))
           .importPackages("io.quorate");
 
-  /** From the top down, as docs/internals/architecture.md lists them. */
+  /** The packages of the core that other modules may use. */
+  private static final Set<String> SURFACE =
+      Set.of(
+          // The entry points.
+          "io.quorate.core",
+          "io.quorate.core.handle",
+          // The values that enter and leave.
+          "io.quorate.core.kv",
+          "io.quorate.core.message",
+          "io.quorate.core.view",
+          "io.quorate.core.identity",
+          "io.quorate.core.data",
+          // The replica's data, which the node reads, compares and persists.
+          "io.quorate.core.state",
+          "io.quorate.core.store",
+          "io.quorate.core.feed",
+          "io.quorate.core.compare");
+
+  /** Of the other packages, which hold the protocol, other modules may use only these types. */
+  private static final List<Class<?>> SURFACE_TYPES =
+      List.of(RoleState.class, NodeListener.class, HandoverReason.class, WaitingWrite.class);
+
+  private static final ArchRule USES_ONLY_THE_SURFACE =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.quorate.core..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.quorate.core..")
+                  .and(
+                      describe(
+                          "are not part of the core's surface",
+                          type -> !SURFACE.contains(type.getPackageName())))
+                  .and(not(belongToAnyOf(SURFACE_TYPES.toArray(Class<?>[]::new)))));
+
+  /** From the top down. */
   private static final List<String> PACKAGES =
       List.of(
+          "io.quorate.admin.exporter",
+          "io.quorate.admin.importer",
+          "io.quorate.admin.undo",
           "io.quorate.admin",
           "io.quorate.admin.init",
           "io.quorate.admin.backup.follow",
@@ -101,6 +149,7 @@ final class ArchitectureTest {
           "io.quorate.core.quorum",
           "io.quorate.core.replicate",
           "io.quorate.core.health",
+          "io.quorate.core.handle",
           "io.quorate.core.kv",
           "io.quorate.core.response",
           "io.quorate.core.view",
@@ -123,6 +172,27 @@ final class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(PACKAGES.subList(0, i).toArray(String[]::new))
           .check(SERVER);
+    }
+  }
+
+  @Test
+  void otherModulesUseOnlyTheSurfaceOfTheCore() {
+    USES_ONLY_THE_SURFACE.check(SERVER);
+  }
+
+  @Test
+  void callPastAHandleIsDetected() {
+    JavaClasses planted = new ClassFileImporter().importClasses(PlantedCall.class);
+    assertThat(USES_ONLY_THE_SURFACE.evaluate(planted).getFailureReport().getDetails())
+        .singleElement()
+        .asString()
+        .contains("Leader.isServing");
+  }
+
+  @SuppressWarnings("UnusedMethod") // read, not run
+  private static final class PlantedCall {
+    boolean isServing(RoleState.LeaderRole role) {
+      return role.handle().isServing() && role.leader().isServing();
     }
   }
 

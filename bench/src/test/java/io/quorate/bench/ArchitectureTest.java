@@ -19,7 +19,6 @@ final class ArchitectureTest {
           .importPackages(
               "io.quorate.bench",
               "io.quorate.loadgen",
-              "io.quorate.loadgen.grader",
               "io.quorate.command.process");
 
   /** The packages of each module, from the top down. */
@@ -34,7 +33,8 @@ final class ArchitectureTest {
               "io.quorate.bench.app",
               "io.quorate.bench.peers",
               "io.quorate.bench.results",
-              "io.quorate.bench.tools"),
+              "io.quorate.bench.tools",
+              "io.quorate.bench.fixtures"),
           List.of(
               "io.quorate.loadgen",
               "io.quorate.loadgen.grader.external",

@@ -2,11 +2,11 @@ package io.quorate.core;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.kv.WriteRequest;
-import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.queue.WriteQueue;
-import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.core.view.VersionWaitOutcome;
 import java.util.function.Consumer;
 
 /** The entry points of a {@link Node} for the writes of clients, and for reads that wait. */

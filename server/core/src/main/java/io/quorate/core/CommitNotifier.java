@@ -8,10 +8,10 @@ import io.quorate.core.quorum.QuorumContact;
 import io.quorate.core.response.Evidence;
 import io.quorate.core.response.PendingRead;
 import io.quorate.core.response.PendingResponses;
-import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.VersionWaitOutcome;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

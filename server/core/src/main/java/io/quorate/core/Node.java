@@ -2,12 +2,13 @@ package io.quorate.core;
 
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
-import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.flow.FlowControl;
-import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.PullServer;
+import io.quorate.core.handle.ArrivalsHandle;
+import io.quorate.core.handle.DiskHandle;
+import io.quorate.core.handle.FlowHandle;
 import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.membership.Handover;
 import io.quorate.core.membership.MembershipChange;
@@ -33,6 +34,7 @@ import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestBudget;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.ElectionCause;
 import io.quorate.core.view.QuorumStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -285,7 +287,7 @@ public final class Node {
         Optional.ofNullable(availability.leaderAddress()),
         roles.isRemoved(),
         roles.isAutomaticFailover(),
-        roles.isElectionFor(ElectionSettings.Cause.TIMEOUT),
+        roles.isElectionFor(ElectionCause.TIMEOUT),
         roles.wantsToLead(),
         slot.pending() == ClusterChangeSlot.Kind.MEMBERSHIP_CHANGE,
         slot.isOccupied() || roles.expectsLeader(),
@@ -294,7 +296,7 @@ public final class Node {
   }
 
   /** The order in which writes arrived while this node was a follower. */
-  public ArrivalOrder arrivals() {
+  public ArrivalsHandle arrivals() {
     return follower.arrivals();
   }
 
@@ -336,11 +338,11 @@ public final class Node {
     return failStop;
   }
 
-  public FlowControl<?> flow() {
+  public FlowHandle flow() {
     return flow;
   }
 
-  public DiskMonitor diskMonitor() {
+  public DiskHandle diskMonitor() {
     return diskMonitor;
   }
 

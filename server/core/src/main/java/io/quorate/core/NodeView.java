@@ -1,6 +1,6 @@
 package io.quorate.core;
 
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import java.util.Optional;
 
 /**

@@ -1,21 +1,21 @@
 package io.quorate.core;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.MembershipChangeRequest;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.election.JoinRules;
-import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.Handover;
 import io.quorate.core.membership.MembershipChange;
-import io.quorate.core.membership.MembershipChangeRequest;
-import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.HeartbeatReply;
-import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ClusterChangeOutcome;
+import io.quorate.core.view.PromotionOutcome;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,6 @@ package io.quorate.core;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.message.Append;
@@ -19,6 +18,7 @@ import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.LeaderAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

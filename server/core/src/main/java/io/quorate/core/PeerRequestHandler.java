@@ -4,7 +4,6 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.HeldRequests;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.Switchover;
@@ -25,6 +24,7 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.view.LeaderAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

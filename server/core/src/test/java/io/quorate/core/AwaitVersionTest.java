@@ -9,7 +9,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Append;
-import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.core.view.VersionWaitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

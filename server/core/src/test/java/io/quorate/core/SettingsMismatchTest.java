@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Heartbeat.SharedSettings;
@@ -19,6 +18,7 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.view.LeaderAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.peer.format.ArrivalsFormat;
 import io.quorate.peer.format.ArrivalsFormat.Report;
 import io.quorate.peer.link.FollowerLink;
@@ -23,14 +23,14 @@ final class ArrivalsCollector {
   private static final long TIMEOUT_SECONDS = 1;
 
   private final EventLoop loop;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final List<FollowerLink> links;
 
   /** The collection in progress, which concurrent requests share; else a completed one. */
   private CompletableFuture<Arrivals> current =
       CompletableFuture.completedFuture(new Arrivals(List.of(), 0));
 
-  ArrivalsCollector(EventLoop loop, Leader leader, List<FollowerLink> links) {
+  ArrivalsCollector(EventLoop loop, LeaderHandle leader, List<FollowerLink> links) {
     this.loop = loop;
     this.leader = leader;
     this.links = links;

@@ -1,7 +1,7 @@
 package io.quorate.replication;
 
 import io.quorate.core.Node;
-import io.quorate.core.replicate.Replicator;
+import io.quorate.core.handle.ReplicatorHandle;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -75,7 +75,7 @@ final class CoreMemory {
     if (!(core.role() instanceof LeaderRole leading)) {
       return 0;
     }
-    Replicator replicator = leading.leader().replicator();
+    ReplicatorHandle replicator = leading.handle().replicator();
     long bytes = replicator.limitSnapshots(maxBytes);
     if (bytes <= maxBytes) {
       return bytes;

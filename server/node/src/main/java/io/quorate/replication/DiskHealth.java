@@ -1,6 +1,6 @@
 package io.quorate.replication;
 
-import io.quorate.core.health.DiskMonitor;
+import io.quorate.core.handle.DiskHandle;
 import io.quorate.replication.api.HealthProblem;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +14,7 @@ final class DiskHealth {
   /** A write waits for the fsync that is running, and then for its own. */
   private static final int FSYNCS_PER_WRITE = 2;
 
-  private final DiskMonitor monitor;
+  private final DiskHandle monitor;
 
   /** How long an fsync takes; 0 unless the disk is slow. */
   private volatile long slowFsyncNanos;
@@ -25,7 +25,7 @@ final class DiskHealth {
   private volatile boolean logPaused;
 
   /** Also makes the monitor count every disk as slow on which default writes could time out. */
-  DiskHealth(DiskMonitor monitor, long writeTimeoutNanos) {
+  DiskHealth(DiskHandle monitor, long writeTimeoutNanos) {
     this.monitor = monitor;
     long slowNanos = Math.min(monitor.slowNanos(), writeTimeoutNanos / FSYNCS_PER_WRITE);
     monitor.setSlowNanos(Math.max(MIN_SLOW_NANOS, slowNanos));

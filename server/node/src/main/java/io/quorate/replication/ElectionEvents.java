@@ -2,7 +2,7 @@ package io.quorate.replication;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Plural;
-import io.quorate.core.election.Election;
+import io.quorate.core.handle.ElectionHandle;
 import io.quorate.core.health.HandoverReason;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.Tally;
@@ -28,7 +28,7 @@ final class ElectionEvents {
   private final EventLog log;
 
   /** Null unless this node is a candidate. */
-  private @Nullable Election running;
+  private @Nullable ElectionHandle running;
 
   private long startedNanos;
 
@@ -41,15 +41,15 @@ final class ElectionEvents {
   }
 
   /** The node's election; null if it has none, or still follows while it probes a takeover. */
-  static @Nullable Election electionOf(RoleState role) {
+  static @Nullable ElectionHandle electionOf(RoleState role) {
     return role instanceof RoleState.CandidateRole candidate
-            && !candidate.election().isProbingTakeover()
-        ? candidate.election()
+            && !candidate.handle().isProbingTakeover()
+        ? candidate.handle()
         : null;
   }
 
   void observe(RoleState role, long nowNanos) {
-    Election current = electionOf(role);
+    ElectionHandle current = electionOf(role);
     if (!Objects.equals(current, running)) {
       if (running != null) {
         onEnded(running, role);
@@ -71,7 +71,7 @@ final class ElectionEvents {
     }
   }
 
-  private void onStarted(Election election) {
+  private void onStarted(ElectionHandle election) {
     log.add(
         Event.of(
                 EventKind.ELECTION_STARTED,
@@ -79,7 +79,7 @@ final class ElectionEvents {
             .with(Detail.CAUSE, election.cause().name().toLowerCase(Locale.ROOT)));
   }
 
-  private static String describeCause(Election election) {
+  private static String describeCause(ElectionHandle election) {
     return switch (election.cause()) {
       case PROMOTION_OR_TRANSFER -> "of a promotion or a switchover";
       case MEMBERSHIP_CHANGE -> "the members change";
@@ -90,9 +90,9 @@ final class ElectionEvents {
     };
   }
 
-  private void onEnded(Election election, RoleState next) {
+  private void onEnded(ElectionHandle election, RoleState next) {
     if (next instanceof RoleState.LeaderRole leading) {
-      long epoch = leading.leader().leadership().epoch();
+      long epoch = leading.handle().leadership().epoch();
       log.add(
           withVotes(
                   EventKind.ELECTION_WON,
@@ -105,7 +105,7 @@ final class ElectionEvents {
     }
   }
 
-  private static String describeWin(Election election) {
+  private static String describeWin(ElectionHandle election) {
     if (isNewCluster(election)) {
       return " with the votes of all nodes of a new cluster";
     }
@@ -119,13 +119,13 @@ final class ElectionEvents {
   }
 
   /** A tally counts only voters with data, which a new cluster does not have. */
-  private static boolean isNewCluster(Election election) {
-    return election.stage() == Election.Stage.WON
+  private static boolean isNewCluster(ElectionHandle election) {
+    return election.isWon()
         && !election.votes().isEnough()
         && !election.isWithoutQuorum();
   }
 
-  private static Event withVotes(EventKind kind, String text, Election election) {
+  private static Event withVotes(EventKind kind, String text, ElectionHandle election) {
     Event event = Event.of(kind, text);
     // The tally is empty until a pre-vote has waited for its peers.
     return election.votes().nodes() == 0

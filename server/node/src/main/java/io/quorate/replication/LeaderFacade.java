@@ -4,19 +4,19 @@ import io.netty.channel.EventLoop;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.Revision;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.kv.Change;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
-import io.quorate.core.leader.Leader;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.core.view.WriteReadiness;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.peer.convergence.ComparedCluster;
@@ -52,7 +52,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private final NodeDriver driver;
   private final EventLoop loop;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final MemoryAccount handoffs;
 
   /** Links to this leader's followers. Closed once the leadership has ended. */
@@ -87,7 +87,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    *
    * @param leader the core's leader while this object is published
    */
-  LeaderFacade(NodeDriver driver, Leader leader, Settings initial) {
+  LeaderFacade(NodeDriver driver, LeaderHandle leader, Settings initial) {
     this.driver = driver;
     this.loop = driver.loop();
     this.leader = leader;

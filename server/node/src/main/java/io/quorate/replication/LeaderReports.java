@@ -5,7 +5,7 @@ import io.quorate.cluster.Identity;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
@@ -54,7 +54,7 @@ final class LeaderReports {
   private final long startNanos = System.nanoTime();
   private final NodeDriver driver;
   private final Identity identity;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final List<FollowerLink> links;
   private final VersionTimes versionTimes = new VersionTimes();
   private final FollowerEvents followerEvents;
@@ -64,7 +64,7 @@ final class LeaderReports {
    *
    * @param links that leadership's links, in the order of the followers
    */
-  LeaderReports(NodeDriver driver, Leader leader, List<FollowerLink> links) {
+  LeaderReports(NodeDriver driver, LeaderHandle leader, List<FollowerLink> links) {
     this.driver = driver;
     this.identity = driver.identity();
     this.leader = leader;

@@ -7,8 +7,8 @@ import io.quorate.cluster.Identity;
 import io.quorate.core.Node;
 import io.quorate.core.NodeView;
 import io.quorate.core.data.Membership;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -80,7 +80,7 @@ final class LeaderTracker implements LeaderSearch {
   private @Nullable LeaderAddress find(Node core) {
     if (core.role() instanceof LeaderRole leading) {
       Membership members = core.state().membership();
-      return leaderExpected && !leading.leader().servingState().isServing()
+      return leaderExpected && !leading.handle().servingState().isServing()
           ? null
           : new LeaderAddress(
               identity.advertiseUrl(members),

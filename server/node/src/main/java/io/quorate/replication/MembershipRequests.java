@@ -1,9 +1,9 @@
 package io.quorate.replication;
 
 import io.quorate.cluster.HttpUrl;
-import io.quorate.core.leader.Leader;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.data.MembershipChangeRequest;
+import io.quorate.core.handle.LeaderHandle;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.replication.api.ClusterChangeResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,11 +25,11 @@ final class MembershipRequests {
   private static final long RETRY_MILLIS = 20;
 
   private final NodeDriver driver;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final LeaderReports reports;
   private final long startedNanos = System.nanoTime();
 
-  MembershipRequests(NodeDriver driver, Leader leader, LeaderReports reports) {
+  MembershipRequests(NodeDriver driver, LeaderHandle leader, LeaderReports reports) {
     this.driver = driver;
     this.leader = leader;
     this.reports = reports;

@@ -12,9 +12,9 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.health.HandoverReason;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat.SharedSettings;
 import io.quorate.core.message.Probe;
 import io.quorate.core.message.VoteRequest;
@@ -306,8 +306,8 @@ public final class NodeDriver {
   }
 
   /** Whether this leadership is still the current one. Runs on the loop. */
-  boolean isLeader(Leader leader) {
-    return core.role() instanceof LeaderRole leading && leading.leader().equals(leader);
+  boolean isLeader(LeaderHandle leader) {
+    return core.role() instanceof LeaderRole leading && leading.handle().equals(leader);
   }
 
   /** Updates what other threads read of the core. Runs on the loop. */
@@ -409,8 +409,8 @@ public final class NodeDriver {
    */
   private void onWriteSent() {
     if (core.role() instanceof LeaderRole leading
-        && leading.leader().writes().unconfirmed() == 1
-        && leading.leader().writes().everyWriteNeedsAFollower()) {
+        && leading.handle().writes().unconfirmed() == 1
+        && leading.handle().writes().everyWriteNeedsAFollower()) {
       persistedReports.defer();
     }
     persistence.submit();
@@ -508,7 +508,7 @@ public final class NodeDriver {
         spareNodes,
         tolerance,
         core.role() instanceof CandidateRole candidate
-            ? candidate.election().preVoteStatus()
+            ? candidate.handle().preVoteStatus()
             : null,
         clusterId(),
         slots.limit() > 0);

@@ -49,7 +49,7 @@ final class RoleLog {
   private void logTolerance(Node core, long nowNanos) {
     FaultTolerance current =
         core.role() instanceof RoleState.LeaderRole leading && leading.isServing()
-            ? leading.leader().faultTolerance(nowNanos)
+            ? leading.handle().faultTolerance(nowNanos)
             : null;
     if (!Objects.equals(current, tolerance)) {
       tolerance = current;
@@ -99,7 +99,7 @@ final class RoleLog {
     boolean follower =
         core.role() instanceof RoleState.FollowerRole
             || (core.role() instanceof RoleState.CandidateRole candidate
-                && candidate.election().isProbingTakeover());
+                && candidate.handle().isProbingTakeover());
     ServingState state = follower ? ServingState.Basic.FOLLOWER : core.servingState();
     if (state.equals(last)) {
       return;
@@ -124,7 +124,7 @@ final class RoleLog {
       loggedNanos = nowNanos;
       boolean founding =
           core.role() instanceof RoleState.CandidateRole candidate
-              && candidate.election().isFounding();
+              && candidate.handle().isFounding();
       LOG.atLevel(founding ? Level.INFO : Level.WARN).log("not leading: {}", state.describe());
     }
     last = state;

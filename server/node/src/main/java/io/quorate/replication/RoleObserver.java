@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.role.RoleState;
 import io.quorate.events.Detail;
 import io.quorate.events.DurationText;
@@ -92,7 +92,7 @@ final class RoleObserver {
       }
     } else if (before.role() == ObservedRole.LEADER
         && core.role() instanceof RoleState.LeaderRole leading) {
-      sinceNanos = quorumContactNanos(leading.leader(), nowNanos);
+      sinceNanos = quorumContactNanos(leading.handle(), nowNanos);
     }
     spans.enter(role, epoch, leaderOf(role), clock.millisAt(sinceNanos));
   }
@@ -141,7 +141,7 @@ final class RoleObserver {
           leading.isServing()
               && !core.mayBeSuperseded(nowNanos)
               && !driver.persistence().isOutOfSpace()
-              && leading.leader().writeReadiness(nowNanos).isReady();
+              && leading.handle().writeReadiness(nowNanos).isReady();
       return works ? ObservedRole.LEADER : ObservedRole.STALLED;
     }
     if (isRemoved()) {
@@ -157,7 +157,7 @@ final class RoleObserver {
   }
 
   /** When the leader last heard from as many followers as a default write needs. */
-  private static long quorumContactNanos(Leader leader, long nowNanos) {
+  private static long quorumContactNanos(LeaderHandle leader, long nowNanos) {
     long silenceNanos =
         leader.followers().views(nowNanos).stream()
             .filter(view -> !view.learner())

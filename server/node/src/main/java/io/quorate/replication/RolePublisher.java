@@ -4,7 +4,7 @@ import io.quorate.cluster.Failover;
 import io.quorate.cluster.Settings;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ServingState;
 import io.quorate.replication.api.LeaderSearch;
@@ -61,7 +61,7 @@ final class RolePublisher {
   void onTransition() {
     assert driver.loop().inEventLoop();
     if (core.role() instanceof LeaderRole leading) {
-      publishLeader(leading.leader());
+      publishLeader(leading.handle());
     } else if (published instanceof LeaderFacade former) {
       former.stopServing(ServingState.Basic.STEPPED_DOWN);
       predecessor = core.view().reconfiguring() ? former : null;
@@ -70,7 +70,7 @@ final class RolePublisher {
     refresh();
   }
 
-  private void publishLeader(Leader leader) {
+  private void publishLeader(LeaderHandle leader) {
     Settings settings = storedSettings(leader);
     if (predecessor != null) {
       settings =
@@ -90,7 +90,7 @@ final class RolePublisher {
     subscriber.accept(role);
   }
 
-  private Settings storedSettings(Leader leader) {
+  private Settings storedSettings(LeaderHandle leader) {
     Membership members = core.state().membership();
     return members == null
         ? new Settings(0, 0, 0, driver.writeTimeoutNanos())

@@ -3,9 +3,9 @@ package io.quorate.replication;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.ClusterSettings;
-import io.quorate.core.leader.Leader;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.data.QuorumChange;
+import io.quorate.core.handle.LeaderHandle;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.LeaderReplica.Change;
 import java.util.HashMap;
@@ -18,11 +18,11 @@ import java.util.concurrent.CompletionStage;
 final class SettingsRequests {
 
   private final NodeDriver driver;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final List<FollowerLink> links;
   private volatile Settings settings;
 
-  SettingsRequests(NodeDriver driver, Leader leader, List<FollowerLink> links, Settings settings) {
+  SettingsRequests(NodeDriver driver, LeaderHandle leader, List<FollowerLink> links, Settings settings) {
     this.driver = driver;
     this.leader = leader;
     this.links = links;

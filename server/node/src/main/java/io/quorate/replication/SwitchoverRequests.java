@@ -1,8 +1,8 @@
 package io.quorate.replication;
 
-import io.quorate.core.leader.Leader;
-import io.quorate.core.membership.ClusterChangeOutcome;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.peer.link.FollowerLink;
 import io.quorate.replication.api.ClusterChangeResult;
 import java.util.List;
@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 final class SwitchoverRequests {
 
   private final NodeDriver driver;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final List<FollowerLink> links;
   private final LeaderReports reports;
 
   SwitchoverRequests(
-      NodeDriver driver, Leader leader, List<FollowerLink> links, LeaderReports reports) {
+      NodeDriver driver, LeaderHandle leader, List<FollowerLink> links, LeaderReports reports) {
     this.driver = driver;
     this.leader = leader;
     this.links = links;

@@ -3,10 +3,10 @@ package io.quorate.replication;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Leader;
-import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Presence;
+import io.quorate.core.view.VersionWaitOutcome;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,10 +22,10 @@ final class WaitingReads {
   private static final long EXPIRY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final NodeDriver driver;
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final PublishedReadLease published;
 
-  WaitingReads(NodeDriver driver, Leader leader, PublishedReadLease published) {
+  WaitingReads(NodeDriver driver, LeaderHandle leader, PublishedReadLease published) {
     this.published = published;
     this.driver = driver;
     this.leader = leader;

@@ -1,7 +1,7 @@
 package io.quorate.replication;
 
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
 import io.quorate.replication.api.LeaderReplica.Samples;
 import java.util.ArrayDeque;
@@ -33,7 +33,7 @@ final class WriteSamples {
   private record PendingSample(
       Revision revision, int required, int zones, long sinceNanos, long[] ackNanos) {}
 
-  private final Leader leader;
+  private final LeaderHandle leader;
   private final int followers;
   private final List<PendingSample> pending = new ArrayList<>();
   private final ArrayDeque<SampledWrite> done = new ArrayDeque<>();
@@ -45,7 +45,7 @@ final class WriteSamples {
   private boolean enabled;
   private long lastRequestNanos;
 
-  WriteSamples(Leader leader, int followers) {
+  WriteSamples(LeaderHandle leader, int followers) {
     this.leader = leader;
     this.followers = followers;
   }

@@ -1,6 +1,6 @@
 package io.quorate.http;
 
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.List;
 import java.util.Optional;

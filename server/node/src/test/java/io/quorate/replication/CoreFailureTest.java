@@ -14,7 +14,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
 import io.quorate.core.kv.WriteResult;
-import io.quorate.core.membership.ClusterChangeOutcome;
+import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;

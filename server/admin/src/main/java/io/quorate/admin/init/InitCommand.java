@@ -6,7 +6,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.command.credentials.UnusableFileException;
-import io.quorate.core.replicate.Followers;
+import io.quorate.core.data.Membership;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.node.config.Environment;
 import java.io.IOException;
@@ -171,7 +171,7 @@ final class InitCommand implements Subcommand {
   }
 
   private List<Host> parseHosts() throws CommandException {
-    int max = Followers.MAX + 1;
+    int max = Membership.MAX_FOLLOWERS + 1;
     if (arguments.isEmpty()) {
       throw CommandException.badUsage(
           "HOST: got nothing, and "

@@ -29,6 +29,9 @@ public record Membership(
     QuorumPolicy policy,
     Zoning zoning) {
 
+  /** So that a mask of 64 bits has one for each node. */
+  public static final int MAX_FOLLOWERS = 63;
+
   public Membership {
     urls = List.copyOf(urls);
   }

@@ -1,7 +1,5 @@
-package io.quorate.core.membership;
+package io.quorate.core.data;
 
-import io.quorate.core.data.JointConfig;
-import io.quorate.core.data.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 public record MembershipChangeRequest(@Nullable String add, @Nullable String remove) {
 
   /** Whether the membership fulfils this request and is settled. */
-  boolean isDone(Membership members) {
+  public boolean isDone(Membership members) {
     return members.config().isSettled()
         && (add == null || JointConfig.contains(members.config().incoming(), members.find(add)))
         && (remove == null || members.find(remove) == JointConfig.NO_NODE);
   }
 
   /** The membership of the next epoch. */
-  Membership firstStep(Membership members) {
+  public Membership firstStep(Membership members) {
     int leaving = remove == null ? JointConfig.NO_NODE : members.find(remove);
     return add == null ? members.without(leaving) : members.withLearner(add, leaving);
   }

@@ -3,6 +3,7 @@ package io.quorate.core.election;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ElectionCause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,7 @@ final class CandidateTiming {
   }
 
   boolean isAboutToWin(long nowNanos) {
-    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+    return settings.cause() == ElectionCause.TIMEOUT
         && winnableSinceNanos != Long.MAX_VALUE
         && electorate.turnsToWait() == 0
         && nowNanos - winnableSinceNanos <= 2 * momentNanos(limits);
@@ -62,7 +63,7 @@ final class CandidateTiming {
 
   /** Why a node whose election timeout has expired must not request votes yet; null if it may. */
   @Nullable String deferral() {
-    if (settings.cause() != ElectionSettings.Cause.TIMEOUT) {
+    if (settings.cause() != ElectionCause.TIMEOUT) {
       return null;
     }
     Peer rival = electorate.activeCandidate();
@@ -91,13 +92,13 @@ final class CandidateTiming {
    * respond.
    */
   private boolean mayIgnoreSilentPeers(long nowNanos) {
-    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+    return settings.cause() == ElectionCause.TIMEOUT
         && nowNanos - sinceNanos >= momentNanos(limits);
   }
 
   /** Whether replies other than the old leader's may be on their way, and could change the rank. */
   private boolean awaitsRanking(long nowNanos) {
-    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+    return settings.cause() == ElectionCause.TIMEOUT
         && electorate.silentPeers() > 1
         && !electorate.allRespondedOrFailed()
         && nowNanos - sinceNanos < 2 * electorate.maxRoundTripNanos();
@@ -107,7 +108,7 @@ final class CandidateTiming {
   private boolean awaitsLearner(long nowNanos) {
     Peer learner = electorate.learner();
     return learner != null
-        && settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
+        && settings.cause() == ElectionCause.MEMBERSHIP_CHANGE
         && learner.preVoteReply == null
         && !learner.failed
         && nowNanos - sinceNanos < limits.linkTimeoutNanos();

@@ -9,6 +9,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.handle.ElectionHandle;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.SnapshotChunk;
@@ -21,6 +22,7 @@ import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
+import io.quorate.core.view.ElectionCause;
 import io.quorate.core.view.PreVoteStatus;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     +------- LOST -------+----------------------+------------------+
  * </pre>
  */
-public final class Election {
+public final class Election implements ElectionHandle {
 
   public enum Stage {
     PRE_VOTE,
@@ -163,6 +165,11 @@ public final class Election {
     return stage;
   }
 
+  @Override
+  public boolean isWon() {
+    return stage == Stage.WON;
+  }
+
   public boolean isPreVote() {
     return stage == Stage.PRE_VOTE;
   }
@@ -170,35 +177,42 @@ public final class Election {
   /**
    * Whether this node only checks whether it could take over from a leader that it still follows.
    */
+  @Override
   public boolean isProbingTakeover() {
-    return isPreVote() && cause() == ElectionSettings.Cause.TAKEOVER;
+    return isPreVote() && cause() == ElectionCause.TAKEOVER;
   }
 
   /** Whether this forced election continues with too few votes. */
+  @Override
   public boolean isWithoutQuorum() {
     return newEpoch != null && newEpoch.isWithoutQuorum();
   }
 
   /** Whether this election begins a new cluster, as far as this node can tell. */
+  @Override
   public boolean isFounding() {
     return preVote.isFounding();
   }
 
-  public ElectionSettings.Cause cause() {
+  @Override
+  public ElectionCause cause() {
     return settings.cause();
   }
 
   /** The votes received or, during the pre-vote, expected. */
+  @Override
   public Tally votes() {
     return votes;
   }
 
   /** The voters that the pre-vote has found; null after it, and in a new cluster. */
+  @Override
   public @Nullable PreVoteStatus preVoteStatus() {
     return isPreVote() && !isFounding() ? electorate.status() : null;
   }
 
   /** Why the election is lost, or not won yet. */
+  @Override
   public String reason() {
     return awaitsDisk() && Disk.isExhausted(state.disk())
         ? "this node's disk " + Disk.problem(state.disk())
@@ -305,7 +319,7 @@ public final class Election {
    */
   private void giveUpWhenStuck(long nowNanos) {
     boolean retriesSoon =
-        settings.cause() == ElectionSettings.Cause.TIMEOUT
+        settings.cause() == ElectionCause.TIMEOUT
             && stage == Stage.VOTING
             && !awaitsOwnVote;
     long timeoutNanos =
@@ -356,7 +370,7 @@ public final class Election {
       from.onPreVoteReply(reply, nowNanos);
       decidePreVote(nowNanos);
     } else if (stage == Stage.VOTING) {
-      if (expected && cause() == ElectionSettings.Cause.TIMEOUT && !isNewer && !reply.leading()) {
+      if (expected && cause() == ElectionCause.TIMEOUT && !isNewer && !reply.leading()) {
         from.preVoteReply = reply; // a distant peer votes, too, instead of running itself
       }
       requestVotes(nowNanos);

@@ -2,8 +2,8 @@ package io.quorate.core.election;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.view.ElectionCause;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers, across elections, when and why this node starts its next one without an operator. */
@@ -98,7 +98,7 @@ public final class ElectionSchedule {
   }
 
   private void countEpoch(Election election) {
-    if (election.cause().isSuspicion() || election.cause() == Cause.REELECTION) {
+    if (election.cause().isSuspicion() || election.cause() == ElectionCause.REELECTION) {
       backoff.onEpochUsed(election.maxRoundTripNanos(), election.leadership().id());
     }
   }
@@ -111,15 +111,15 @@ public final class ElectionSchedule {
   }
 
   public void onLost(Election election, long nowNanos) {
-    Cause cause = election.cause();
+    ElectionCause cause = election.cause();
     lastDefeatNanos = nowNanos;
-    if (cause == Cause.ADDRESS_CHANGE) {
+    if (cause == ElectionCause.ADDRESS_CHANGE) {
       nextAddressChangeNanos = nowNanos + ADDRESS_CHANGE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
     }
-    seeksReelection = (cause == Cause.REELECTION || seeksReelection) && !election.isReplaced();
+    seeksReelection = (cause == ElectionCause.REELECTION || seeksReelection) && !election.isReplaced();
     long pauseNanos = cause.isUrgent() ? limits.heartbeatNanos() : limits.linkTimeoutNanos();
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
-    long jitterNanos = cause == Cause.REELECTION ? election.jitter(pauseNanos) : 0;
+    long jitterNanos = cause == ElectionCause.REELECTION ? election.jitter(pauseNanos) : 0;
     notBeforeNanos = Math.max(notBeforeNanos, nowNanos + pauseNanos + jitterNanos);
     if (election.leadership().epoch() > 0) {
       abandoned = election.leadership();

@@ -4,6 +4,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.view.ElectionCause;
 
 /**
  * The parameters of one election.
@@ -19,7 +20,7 @@ import io.quorate.core.state.LeaderLimits;
  *     data after voting is admitted to an older epoch only after that time
  */
 public record ElectionSettings(
-    Cause cause,
+    ElectionCause cause,
     boolean force,
     Leadership resigned,
     long leadershipId,
@@ -28,44 +29,9 @@ public record ElectionSettings(
     long readLeaseNanos,
     AvailabilitySettings availability) {
 
-  /** Why a node starts an election. */
-  public enum Cause {
-    /** An operator promoted the node, or the leader is transferring its leadership. */
-    PROMOTION_OR_TRANSFER,
-    /** The leader gave up its epoch to begin the next one with another membership. */
-    MEMBERSHIP_CHANGE,
-    /** The node led last. It retries, but yields to a node that leads now or has led since. */
-    REELECTION,
-    /** The election timeout elapsed. The node retries, but yields to a node that leads now. */
-    TIMEOUT,
-    /**
-     * The leader reaches too few followers to serve. The node runs only if it reaches enough, the
-     * leader included.
-     */
-    TAKEOVER,
-    /**
-     * The configured addresses differ from the stored ones. Every node must vote from its new
-     * address with its data intact, which proves that the nodes moved and were not replaced.
-     */
-    ADDRESS_CHANGE;
-
-    /**
-     * Whether clients are waiting, so that the node does not wait long for slow peers or before a
-     * retry.
-     */
-    boolean isUrgent() {
-      return isSuspicion() || this == MEMBERSHIP_CHANGE;
-    }
-
-    /** Whether the node suspects its leader, as other followers may at the same time. */
-    public boolean isSuspicion() {
-      return this == TIMEOUT || this == TAKEOVER;
-    }
-  }
-
   /** At most this many voters may be missing: every confirmed write is on more nodes. */
   int maxMissingVoters(QuorumPolicy policy) {
-    return cause == Cause.ADDRESS_CHANGE ? 0 : policy.minimumOr(initialMinimum);
+    return cause == ElectionCause.ADDRESS_CHANGE ? 0 : policy.minimumOr(initialMinimum);
   }
 
   /** The first policy of a new cluster; none if both quorums are configured. */
@@ -79,7 +45,7 @@ public record ElectionSettings(
 
   /** Whether the node retries this election without an operator. */
   boolean retriesUnattended() {
-    return cause == Cause.REELECTION || cause == Cause.TIMEOUT;
+    return cause == ElectionCause.REELECTION || cause == ElectionCause.TIMEOUT;
   }
 
   /** Whether the candidate has waited long enough for peers that do not respond. */

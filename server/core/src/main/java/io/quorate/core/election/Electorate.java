@@ -14,6 +14,7 @@ import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.Tally;
+import io.quorate.core.view.ElectionCause;
 import io.quorate.core.view.PreVoteStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -132,7 +133,7 @@ final class Electorate {
     Membership stored = state.membership();
     // A membership change has adapted the default quorum to the new number of nodes.
     Membership own =
-        stored == null || settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
+        stored == null || settings.cause() == ElectionCause.MEMBERSHIP_CHANGE
             ? members
             : stored;
     return new StoredSettings(

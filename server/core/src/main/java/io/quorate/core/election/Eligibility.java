@@ -4,6 +4,7 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ElectionCause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,7 @@ final class Eligibility {
   /** Why the new learner cannot join; null if it can, or if there is none. */
   private @Nullable String learnerRejection() {
     Peer learner = electorate.learner();
-    if (learner == null || settings.cause() != ElectionSettings.Cause.MEMBERSHIP_CHANGE) {
+    if (learner == null || settings.cause() != ElectionCause.MEMBERSHIP_CHANGE) {
       return null;
     }
     HeartbeatReply reply = learner.preVoteReply;

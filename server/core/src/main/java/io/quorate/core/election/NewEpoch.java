@@ -8,6 +8,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ElectionCause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,13 +75,13 @@ final class NewEpoch {
   }
 
   private Membership nextMembership() {
-    if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
+    if (settings.cause() == ElectionCause.MEMBERSHIP_CHANGE
         || electorate.membersEpoch() > 0) {
       // A forced election settles the change, because the outgoing voters may be gone for good.
       return (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch());
     }
     Membership stored = state.membership();
-    return stored == null || settings.cause() == ElectionSettings.Cause.ADDRESS_CHANGE
+    return stored == null || settings.cause() == ElectionCause.ADDRESS_CHANGE
         ? members
         : stored;
   }

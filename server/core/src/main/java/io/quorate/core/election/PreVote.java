@@ -8,6 +8,7 @@ import io.quorate.core.message.Probe;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Tally;
+import io.quorate.core.view.ElectionCause;
 
 /**
  * The pre-vote (Ongaro's dissertation, section 9.6). Before it raises the epoch, a candidate checks
@@ -100,7 +101,7 @@ final class PreVote {
   }
 
   private boolean isTakeover() {
-    return settings.cause() == ElectionSettings.Cause.TAKEOVER;
+    return settings.cause() == ElectionCause.TAKEOVER;
   }
 
   Verdict decide(long nowNanos) {

@@ -8,6 +8,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteReply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.view.ElectionCause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ final class VoteCollector {
   }
 
   private boolean isAfterTimeout() {
-    return settings.cause() == ElectionSettings.Cause.TIMEOUT;
+    return settings.cause() == ElectionCause.TIMEOUT;
   }
 
   /** Whether a rival for the same epoch has left enough voters for this candidate. */

@@ -1,6 +1,7 @@
 package io.quorate.core.flow;
 
 import io.quorate.core.data.Refusal;
+import io.quorate.core.handle.FlowHandle;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderObserver;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <W> the queue's type of a write
  */
-public final class FlowControl<W> implements LeaderObserver {
+public final class FlowControl<W> implements FlowHandle, LeaderObserver {
 
   /** For a write whose time has run out while it waited for capacity. */
   public static final Refusal STILL_BEHIND =
@@ -298,6 +299,7 @@ public final class FlowControl<W> implements LeaderObserver {
   }
 
   /** Sets the longest injected delay of a leader's link. A write in that delay is in no queue. */
+  @Override
   public void setInjectedDelay(int follower, long nanos) {
     if (pressure != null) {
       pressure.pace().setInjectedDelay(follower, nanos);

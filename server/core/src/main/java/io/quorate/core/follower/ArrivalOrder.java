@@ -3,6 +3,7 @@ package io.quorate.core.follower;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.core.handle.ArrivalsHandle;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.view.ArrivalCounts;
@@ -14,7 +15,7 @@ import java.util.Set;
  * Observes the order in which the leader's writes arrive, to show what versions prevent.
  * Replication does not depend on this class. Owned by {@link Follower}.
  */
-public final class ArrivalOrder {
+public final class ArrivalOrder implements ArrivalsHandle {
 
   /** Beyond this many overtaken keys, the oldest is forgotten. */
   public static final int MAX_KEYS = 10_000;
@@ -72,11 +73,13 @@ public final class ArrivalOrder {
     overtaken.clear();
   }
 
+  @Override
   public ArrivalCounts counts() {
     return new ArrivalCounts(received, outOfOrder, skipped);
   }
 
   /** The keys that would differ from the leader's if the last arrival won. */
+  @Override
   public List<Key> overtakenKeys() {
     return List.copyOf(overtaken);
   }

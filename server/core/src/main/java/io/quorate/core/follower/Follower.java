@@ -25,6 +25,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.SnapshotInstall;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.LeaderAddress;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

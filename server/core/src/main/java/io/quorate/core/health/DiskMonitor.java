@@ -1,6 +1,7 @@
 package io.quorate.core.health;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.handle.DiskHandle;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -14,7 +15,7 @@ import io.quorate.core.state.PersistenceWaits;
  * while its followers get it in pieces. So only the time that the written bytes do not explain
  * counts towards {@link #staysSlow}. Not thread-safe.
  */
-public final class DiskMonitor {
+public final class DiskMonitor implements DiskHandle {
 
   /** Slow waits that are at most this many link timeouts apart belong to one series. */
   private static final int SERIES_GAP_TIMEOUTS = 15;
@@ -87,10 +88,12 @@ public final class DiskMonitor {
   }
 
   /** Above which length a wait is slow. Unless it is set, that is a quarter of the link timeout. */
+  @Override
   public long slowNanos() {
     return slowNanos;
   }
 
+  @Override
   public void setSlowNanos(long nanos) {
     slowNanos = nanos;
   }
@@ -187,21 +190,25 @@ public final class DiskMonitor {
   }
 
   /** Whether the log has been {@linkplain LogPause paused} for more than a link timeout. */
+  @Override
   public boolean isLogPaused() {
     return pause.nanos() > linkTimeoutNanos;
   }
 
   /** How long a record must expect to wait. A single slow wait counts until the next has ended. */
+  @Override
   public long waitNanos() {
     return Math.max(latestWaitNanos(), repeatedWaitNanos);
   }
 
   /** As {@link #waitNanos}, without the slow waits of a disk that is fast at the moment. */
+  @Override
   public long latestWaitNanos() {
     return Math.max(currentWaitNanos, lastWaitNanos);
   }
 
   /** Between its stalls, a disk is only slow: its node confirms writes, and must count for them. */
+  @Override
   public DiskSpeed speed() {
     long nanos = waitNanos();
     if (isLogPaused() || latestWaitNanos() > Math.max(linkTimeoutNanos, 2 * slowNanos)) {

@@ -1,6 +1,5 @@
-package io.quorate.core.queue;
+package io.quorate.core.kv;
 
-import io.quorate.core.kv.Waiter;
 import java.util.List;
 
 /**

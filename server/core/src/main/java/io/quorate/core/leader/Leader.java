@@ -4,6 +4,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All times are nanoseconds of the caller's monotonic clock.
  */
-public final class Leader {
+public final class Leader implements LeaderHandle {
 
   private final LeaderSettings settings;
   private final LeaderLimits limits;
@@ -185,6 +186,7 @@ public final class Leader {
   }
 
   /** Counts a suspension of the machine towards the read leases and the cluster time. */
+  @Override
   public void readClocks(long nowNanos) {
     followers.setWallOffset(clock.wallOffsetMillis(nowNanos), nowNanos);
     clock.countSleep(nowNanos);
@@ -216,10 +218,12 @@ public final class Leader {
   }
 
   /** Whether this leader accepts reads and writes. */
+  @Override
   public boolean isServing() {
     return progress.isServing() && !stopped;
   }
 
+  @Override
   public ServingState servingState() {
     if (stopped) {
       return ServingState.Basic.STOPPING;
@@ -240,16 +244,19 @@ public final class Leader {
   }
 
   /** Whether the followers can confirm a default write soon. */
+  @Override
   public WriteReadiness writeReadiness(long nowNanos) {
     return defaultQuorum.readiness(nowNanos);
   }
 
   /** Whether the connected followers would suffice for a default write if none of them lagged. */
+  @Override
   public boolean lacksOnlyLaggingFollowers(long nowNanos) {
     return defaultQuorum.isMetBy(followers.connectedMask(nowNanos))
         && !defaultQuorum.isMetBy(followers.keepingUpMask(nowNanos));
   }
 
+  @Override
   public FaultTolerance faultTolerance(long nowNanos) {
     return new FaultTolerance(
         followers.size() + 1,
@@ -270,21 +277,25 @@ public final class Leader {
   }
 
   /** This leadership; {@link Leadership#NONE} until the epoch is claimed. */
+  @Override
   public Leadership leadership() {
     return claim.leadership();
   }
 
   /** Newest version assigned. */
+  @Override
   public long lastVersion() {
     return state.history().backlog().last();
   }
 
   /** All versions through this one are confirmed. */
+  @Override
   public long confirmedVersion() {
     return writes.confirmedVersion();
   }
 
   /** Whether this revision is confirmed. All writes inherited from earlier epochs are. */
+  @Override
   public boolean hasConfirmed(Revision revision) {
     long epoch = leadership().epoch();
     return revision.epoch() < epoch
@@ -292,11 +303,13 @@ public final class Leader {
   }
 
   /** The write with this revision, while it is pending or in the backlog; else null. */
+  @Override
   public @Nullable WriteView findWrite(Revision revision) {
     return revision.epoch() == leadership().epoch() ? writes.find(revision.version()) : null;
   }
 
   /** The store, which any thread may read. */
+  @Override
   public Store store() {
     return state.store();
   }
@@ -313,31 +326,38 @@ public final class Leader {
     return defaultQuorum;
   }
 
+  @Override
   public WritePath writes() {
     return writes;
   }
 
+  @Override
   public Replicator replicator() {
     return replicator;
   }
 
   /** What this leader knows about its followers. */
+  @Override
   public Followers followers() {
     return followers;
   }
 
+  @Override
   public TransferTargets targets() {
     return targets;
   }
 
+  @Override
   public Zones zones() {
     return followers.zones();
   }
 
+  @Override
   public MinimumQuorum minimum() {
     return minimum;
   }
 
+  @Override
   public QuorumContact contact() {
     return contact;
   }

@@ -14,6 +14,7 @@ import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

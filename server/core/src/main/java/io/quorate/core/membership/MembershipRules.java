@@ -2,9 +2,9 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.MembershipChangeRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.DiskSpeed;
-import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public record MembershipRules(boolean durable, int initialMinimum) {
 
   private static @Nullable String checkAddition(Membership members, Leader leader, long nowNanos) {
     int followers = members.config().size() - 1;
-    return followers >= Followers.MAX
+    return followers >= Membership.MAX_FOLLOWERS
         ? "the leader has " + followers + " followers, which is the limit"
         : checkElectionQuorum(leader.followers().spareVoters(nowNanos));
   }

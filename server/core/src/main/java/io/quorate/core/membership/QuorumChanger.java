@@ -2,6 +2,7 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Plural;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.quorum.MinimumQuorum;
@@ -9,6 +10,7 @@ import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ public final class QuorumChanger {
     Integer chosen = change.minimum();
     Boolean automatic = change.automaticDefault();
     boolean endsLowering =
-        Objects.equals(chosen, MinimumQuorum.AUTOMATIC)
+        Objects.equals(chosen, QuorumChange.AUTOMATIC)
             && state.policy().mode() == QuorumPolicy.Mode.LOWERED;
     boolean changesMinimum =
         chosen != null && (chosen != minimum.fixed() || !minimum.isSettled() || endsLowering);

@@ -3,7 +3,6 @@ package io.quorate.core.membership;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Outbox;
@@ -16,6 +15,8 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ClusterChangeOutcome;
+import io.quorate.core.view.LeaderAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

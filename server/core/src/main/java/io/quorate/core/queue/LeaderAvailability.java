@@ -1,16 +1,16 @@
 package io.quorate.core.queue;
 
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.replicate.Followers;
 import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.view.LeaderAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a write can go to this node's leader role, must wait, or goes elsewhere. */
@@ -66,7 +66,7 @@ public final class LeaderAvailability {
     return holdsWrites()
         || roles.isBecomingLeader(writeQuorum, zones, nowNanos)
         || awaitsElection()
-        || awaitsContact(zones > 1 ? Followers.MAX : writeQuorum, nowNanos);
+        || awaitsContact(zones > 1 ? Membership.MAX_FOLLOWERS : writeQuorum, nowNanos);
   }
 
   /**

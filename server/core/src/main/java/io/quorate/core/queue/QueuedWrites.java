@@ -5,6 +5,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.RequestId;
 import io.quorate.core.flow.FlowControl;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.queue.QueuedWrite.State;
 import io.quorate.core.response.PendingResponses;

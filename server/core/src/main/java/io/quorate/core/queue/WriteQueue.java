@@ -3,6 +3,7 @@ package io.quorate.core.queue;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.flow.FlowControl;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.queue.QueuedWrite.State;

@@ -3,8 +3,10 @@ package io.quorate.core.quorum;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.QuorumPolicy.Mode;
+import io.quorate.core.handle.MinimumHandle;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.LeaderSettings;
 import io.quorate.core.state.ElectionQuorum;
@@ -28,10 +30,7 @@ import org.jspecify.annotations.Nullable;
  *         -> issue the policy
  * </pre>
  */
-public final class MinimumQuorum {
-  /** In place of a fixed minimum: the leader chooses. */
-  public static final int AUTOMATIC = 0;
-
+public final class MinimumQuorum implements MinimumHandle {
   /**
    * A raise whose policy is not issued yet.
    *
@@ -45,14 +44,14 @@ public final class MinimumQuorum {
   private final Followers followers;
   private final LeaderSettings settings;
 
-  /** The minimum that an operator chose, or {@link #AUTOMATIC}. */
+  /** The minimum that an operator chose, or {@link #QuorumChange.AUTOMATIC}. */
   private int fixed;
 
   /** The automatic minimum while no write requests less. */
   private int target;
 
   /** For each quorum below {@link #target}: until when the minimum must allow it. */
-  private final long[] neededUntilNanos = new long[Followers.MAX + 1];
+  private final long[] neededUntilNanos = new long[Membership.MAX_FOLLOWERS + 1];
 
   /** The newest policy of this epoch that is committed. */
   private QuorumPolicy committed = QuorumPolicy.NONE;
@@ -82,7 +81,7 @@ public final class MinimumQuorum {
     this.settings = settings;
     QuorumPolicy policy = state.policy();
     this.ceiling = issued();
-    this.fixed = policy.mode() == Mode.FIXED ? ceiling : AUTOMATIC;
+    this.fixed = policy.mode() == Mode.FIXED ? ceiling : QuorumChange.AUTOMATIC;
     this.target = automaticMinimum();
     Arrays.fill(neededUntilNanos, Long.MIN_VALUE);
     if (policy.mode() == Mode.LOWERED) {
@@ -103,12 +102,14 @@ public final class MinimumQuorum {
     return raise == null ? ceiling : Math.max(ceiling, raise.minimum());
   }
 
-  /** The minimum that an operator chose, or {@link #AUTOMATIC}. */
+  /** The minimum that an operator chose, or {@link #QuorumChange.AUTOMATIC}. */
+  @Override
   public int fixed() {
     return fixed;
   }
 
   /** The quorum of a write that specifies none. */
+  @Override
   public int defaultQuorum() {
     Membership members = state.membership();
     int stored = members == null ? 0 : members.writeQuorum();
@@ -140,10 +141,10 @@ public final class MinimumQuorum {
   /** Whether the latest policy reflects the operator's choice. */
   public boolean isIssued() {
     boolean isFixed = state.policy().mode() == Mode.FIXED;
-    return fixed == AUTOMATIC ? !isFixed : isFixed && issued() == fixed;
+    return fixed == QuorumChange.AUTOMATIC ? !isFixed : isFixed && issued() == fixed;
   }
 
-  /** Changes the minimum to this one, or to {@link #AUTOMATIC}. All nodes must support policies. */
+  /** Changes the minimum to this one, or to {@link #QuorumChange.AUTOMATIC}. All nodes must support policies. */
   public void choose(int minimum, long nowNanos) {
     if (!state.policy().isSet()) {
       issue(issued(), Mode.FIXED, nowNanos);
@@ -167,7 +168,7 @@ public final class MinimumQuorum {
 
   /** Lowers an automatic minimum for an accepted write with this quorum, or keeps it low. */
   public void lowerFor(int writeQuorum, long nowNanos) {
-    if (fixed == AUTOMATIC && writeQuorum > 0 && writeQuorum < target) {
+    if (fixed == QuorumChange.AUTOMATIC && writeQuorum > 0 && writeQuorum < target) {
       recordNeeded(writeQuorum, nowNanos);
       if (writeQuorum < enforced()) {
         advance(nowNanos);
@@ -213,7 +214,7 @@ public final class MinimumQuorum {
     }
     target = automaticMinimum();
     int wanted = wantedMinimum(nowNanos);
-    Mode mode = fixed != AUTOMATIC ? Mode.FIXED : wanted < target ? Mode.LOWERED : Mode.AUTOMATIC;
+    Mode mode = fixed != QuorumChange.AUTOMATIC ? Mode.FIXED : wanted < target ? Mode.LOWERED : Mode.AUTOMATIC;
     if (wanted <= policy.minimum() || isReadyToRaise(wanted, nowNanos)) {
       raise = null;
       if (wanted != policy.minimum() || mode != policy.mode()) {
@@ -234,7 +235,7 @@ public final class MinimumQuorum {
   }
 
   private int wantedMinimum(long nowNanos) {
-    if (fixed != AUTOMATIC) {
+    if (fixed != QuorumChange.AUTOMATIC) {
       return fixed;
     }
     int quorum = 1;

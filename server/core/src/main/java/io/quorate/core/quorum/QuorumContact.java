@@ -1,6 +1,7 @@
 package io.quorate.core.quorum;
 
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.handle.ContactHandle;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.LeaderSettings;
@@ -13,7 +14,7 @@ import io.quorate.core.state.ReadLease;
  * What a leader concludes from the replies to its heartbeats: how long it may serve confirmed
  * reads, and whether it still reaches enough followers.
  */
-public final class QuorumContact implements LeaderStanding {
+public final class QuorumContact implements ContactHandle, LeaderStanding {
   /**
    * A read lease lasts at least this many round trips, so that a slow link or disk renews it in
    * time.
@@ -50,6 +51,7 @@ public final class QuorumContact implements LeaderStanding {
    * can win an election, so confirmed reads need no round trip. {@link Long#MAX_VALUE} if no read
    * lease is needed.
    */
+  @Override
   public long readableUntilNanos() {
     return followers.readLeaseUntilNanos(minimum.readLeaseQuorum());
   }
@@ -60,6 +62,7 @@ public final class QuorumContact implements LeaderStanding {
   }
 
   /** The read lease for readers, which also ends with a suspension that no tick has detected. */
+  @Override
   public ReadLease readLease() {
     return new ReadLease(readableUntilNanos(), followers.wallOffsetMillis());
   }
@@ -77,6 +80,7 @@ public final class QuorumContact implements LeaderStanding {
    * Whether enough followers to block an election have responded within the longest read lease. The
    * current one may be shorter, and have expired.
    */
+  @Override
   public boolean hasQuorumContact(long nowNanos) {
     return wasUnchallengedAt(nowNanos - settings.readLeaseNanos() + 1, JointConfig.NO_NODE);
   }

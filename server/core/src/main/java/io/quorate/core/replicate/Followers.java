@@ -4,6 +4,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
+import io.quorate.core.handle.FollowersHandle;
 import io.quorate.core.health.FollowerHealth.Verdict;
 import io.quorate.core.health.LagDetector;
 import io.quorate.core.message.DiskSpeed;
@@ -36,10 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link #streamingMask}: is the follower sent each new write at once?
  * </ul>
  */
-public final class Followers {
-
-  /** The maximum number of followers. */
-  public static final int MAX = 63;
+public final class Followers implements FollowersHandle {
 
   /** For {@link #worthWaitingForMask}, to get all followers that make progress. */
   public static final long NO_TIMEOUT = Long.MAX_VALUE;
@@ -114,6 +112,7 @@ public final class Followers {
   }
 
   /** The number of followers that are voters. */
+  @Override
   public int size() {
     return voters.size();
   }
@@ -315,6 +314,7 @@ public final class Followers {
   }
 
   /** The voters that are streaming or catching up, and have not fallen silent. */
+  @Override
   public long connectedMask(long nowNanos) {
     return mask(follower -> isConnected(follower, nowNanos));
   }
@@ -356,6 +356,7 @@ public final class Followers {
     return lag.isOld(version);
   }
 
+  @Override
   public long voterMask() {
     return mask(follower -> true);
   }
@@ -413,6 +414,7 @@ public final class Followers {
   }
 
   /** Views of the voters and the learner. */
+  @Override
   public List<FollowerView> views(long nowNanos) {
     List<FollowerView> views = new ArrayList<>();
     for (FollowerProgress follower : all) {
@@ -435,16 +437,19 @@ public final class Followers {
     return views;
   }
 
+  @Override
   public boolean isConnected(int follower, long nowNanos) {
     return isConnected(get(follower), nowNanos);
   }
 
   /** Whether the follower gets each write as soon as it is appended, and does not lag. */
+  @Override
   public boolean isStreaming(int follower, long nowNanos) {
     return get(follower).state == FollowerState.STREAMING && isConnected(follower, nowNanos);
   }
 
   /** The latest finding that the follower has lost acknowledged writes; null if there is none. */
+  @Override
   public @Nullable Regression regression(int follower) {
     return get(follower).regression;
   }
@@ -463,6 +468,7 @@ public final class Followers {
   }
 
   /** Whether this follower's current process has acknowledged the version. */
+  @Override
   public boolean hasAcknowledged(int follower, long version) {
     return get(follower).acknowledged.contains(version);
   }
@@ -473,6 +479,7 @@ public final class Followers {
   }
 
   /** The number of followers, including the learner. */
+  @Override
   public int sizeWithLearner() {
     return (int) all.stream().filter(follower -> !follower.leaving).count();
   }

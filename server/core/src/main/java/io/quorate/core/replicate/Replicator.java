@@ -7,6 +7,7 @@ import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.handle.ReplicatorHandle;
 import io.quorate.core.health.FollowerHealth;
 import io.quorate.core.kv.Reads;
 import io.quorate.core.message.Acknowledgement;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * A streaming follower returns to PROBING for the same reasons as one that is catching up.
  */
-public final class Replicator {
+public final class Replicator implements ReplicatorHandle {
 
   private final LeadershipClaim claim;
   private final NodeState state;
@@ -124,6 +125,7 @@ public final class Replicator {
    * An append of these mutations to {@code process}, with the current confirmed version and
    * tombstone floor.
    */
+  @Override
   public Append newAppendRequest(ProcessIdentity process, List<Mutation> mutations) {
     return new Append(
         claim.leadership(),
@@ -137,6 +139,7 @@ public final class Replicator {
    * Passes the mutations from version {@code first} to {@code last} to the sink, as {@link
    * MutationCodec}. Passes nothing and returns false when the backlog no longer has them all.
    */
+  @Override
   public boolean encoded(long first, long last, MutationCodec.Sink sink) {
     return state.history().backlog().encoded(first, last, sink);
   }
@@ -530,6 +533,7 @@ public final class Replicator {
    * @return the heap that they retain. Values that were replaced before they were sent, and
    *     tombstones that the snapshots hold back, may take it beyond the limit
    */
+  @Override
   public long limitSnapshots(long maxBytes) {
     int count = 0;
     for (FollowerProgress follower : followers.all()) {
@@ -554,6 +558,7 @@ public final class Replicator {
   }
 
   /** Drops the snapshot that retains the most heap. Its follower then gets a new one. */
+  @Override
   public void abandonLargestSnapshot(long nowNanos) {
     FollowerProgress largest = null;
     long largestBytes = -1;

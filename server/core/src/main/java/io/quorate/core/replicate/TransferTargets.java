@@ -1,13 +1,14 @@
 package io.quorate.core.replicate;
 
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.handle.TargetsHandle;
 import io.quorate.core.message.DiskSpeed;
 import io.quorate.core.state.NodeState;
 import java.util.Comparator;
 import java.util.function.IntPredicate;
 
 /** Judges a leader's followers as its successors, and as nodes for which writes may be held. */
-public final class TransferTargets {
+public final class TransferTargets implements TargetsHandle {
 
   private final NodeState state;
   private final Followers followers;
@@ -18,6 +19,7 @@ public final class TransferTargets {
   }
 
   /** What the follower has last reported. */
+  @Override
   public DiskSpeed diskSpeed(int follower) {
     return followers.get(follower).health.diskSpeed();
   }
@@ -32,11 +34,13 @@ public final class TransferTargets {
   }
 
   /** Whether the follower's data differs from that of a majority. It is then never a target. */
+  @Override
   public boolean isDiverged(int follower) {
     return followers.get(follower).health.isDiverged();
   }
 
   /** Records the result of a comparison. It outlasts a restart of the follower. */
+  @Override
   public void setDiverged(int follower, boolean diverged) {
     followers.get(follower).health.setDiverged(diverged);
   }

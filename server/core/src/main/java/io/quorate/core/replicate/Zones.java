@@ -2,6 +2,7 @@ package io.quorate.core.replicate;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Zoning;
+import io.quorate.core.handle.ZonesHandle;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.view.ZoneStatus;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The zones of a leader and its followers. Only labelled voters count for a zone. In a set of
  * followers, bit f stands for follower f.
  */
-public final class Zones {
+public final class Zones implements ZonesHandle {
 
   private final NodeState state;
   private final List<FollowerProgress> followers;
@@ -85,6 +86,7 @@ public final class Zones {
   }
 
   /** A follower's zone; empty if it has none, as far as is known. */
+  @Override
   public String of(int follower) {
     return labels.get(follower);
   }
@@ -103,6 +105,7 @@ public final class Zones {
   }
 
   /** The most zones that a write may request. A voter that is still unknown may add one. */
+  @Override
   public int possible() {
     int zones = labelledZones(~0L);
     for (int follower = 0; follower < followers.size(); follower++) {

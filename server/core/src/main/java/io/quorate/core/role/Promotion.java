@@ -1,6 +1,7 @@
 package io.quorate.core.role;
 
 import io.quorate.core.data.Invariants;
+import io.quorate.core.view.PromotionOutcome;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

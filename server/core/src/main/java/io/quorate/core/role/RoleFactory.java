@@ -16,6 +16,7 @@ import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.view.ElectionCause;
 
 /** Creates a node's leader or election, and opens the links for it. */
 public final class RoleFactory {
@@ -77,7 +78,7 @@ public final class RoleFactory {
    * @param members the membership that holds the election, and that the winner leads
    */
   Election election(
-      ElectionSettings.Cause cause,
+      ElectionCause cause,
       boolean force,
       Leadership resigned,
       Membership members,

@@ -7,7 +7,6 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSchedule;
-import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.health.DiskMonitor;
 import io.quorate.core.leader.Leader;
@@ -25,6 +24,8 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.view.ElectionCause;
+import io.quorate.core.view.PromotionOutcome;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ public final class RoleManager {
     if (persistence.isWaiting()) {
       electionTimer.onReplyHeld(nowNanos);
     }
-    leaderLost |= isElectionFor(Cause.TIMEOUT) && electionTimer.hasExpired(nowNanos);
+    leaderLost |= isElectionFor(ElectionCause.TIMEOUT) && electionTimer.hasExpired(nowNanos);
     Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
       if (leading.isServing() && leading.leader().contact().hasQuorumContact(nowNanos)) {
@@ -136,7 +137,7 @@ public final class RoleManager {
         leading.leader().tick(nowNanos);
       }
     } else if (moved != null && mayRestartElection()) {
-      startElection(Cause.ADDRESS_CHANGE, false, moved, nowNanos);
+      startElection(ElectionCause.ADDRESS_CHANGE, false, moved, nowNanos);
     } else if (role instanceof CandidateRole candidate) {
       candidate.election().tick(nowNanos);
     } else if (schedule.isDue(nowNanos)) {
@@ -151,7 +152,7 @@ public final class RoleManager {
   private boolean mayRestartElection() {
     return !(role instanceof CandidateRole candidate)
         || (!promotion.isPending()
-            && candidate.election().cause() != Cause.ADDRESS_CHANGE
+            && candidate.election().cause() != ElectionCause.ADDRESS_CHANGE
             && candidate.election().isPreVote());
   }
 
@@ -160,13 +161,13 @@ public final class RoleManager {
     if ((schedule.seeksReelection() && isVoter())
         || electionTimedOut(nowNanos)
         || (mayRunUnattended() && monitor.tryEarlyPreVote())) {
-      startElection(schedule.seeksReelection() ? Cause.REELECTION : Cause.TIMEOUT, false, nowNanos);
+      startElection(schedule.seeksReelection() ? ElectionCause.REELECTION : ElectionCause.TIMEOUT, false, nowNanos);
     } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
-      startElection(Cause.TIMEOUT, false, members.withoutRemoved(), nowNanos);
+      startElection(ElectionCause.TIMEOUT, false, members.withoutRemoved(), nowNanos);
     } else if (mayRunUnattended() && hasSoundDisk() && monitor.tryTakeover(nowNanos)) {
-      startElection(Cause.TAKEOVER, false, nowNanos);
+      startElection(ElectionCause.TAKEOVER, false, nowNanos);
     }
   }
 
@@ -235,18 +236,18 @@ public final class RoleManager {
     }
   }
 
-  private void startElection(Cause cause, boolean force, long nowNanos) {
+  private void startElection(ElectionCause cause, boolean force, long nowNanos) {
     Membership members = state.membership();
     if (members != null && members.isVoter()) {
       startElection(cause, force, members.withoutRemoved(), nowNanos);
     }
   }
 
-  private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
+  private void startElection(ElectionCause cause, boolean force, Membership members, long nowNanos) {
     Election election = factory.election(cause, force, schedule.resigned(), members, nowNanos);
     election.overrideSettings(override);
     election.disregardVotesFor(schedule.abandoned());
-    leaderLost |= cause == Cause.TIMEOUT && electionTimer.hasExpired(nowNanos);
+    leaderLost |= cause == ElectionCause.TIMEOUT && electionTimer.hasExpired(nowNanos);
     transitionTo(new CandidateRole(election));
     election.tick(nowNanos);
   }
@@ -264,7 +265,7 @@ public final class RoleManager {
     leaderLost &= !election.hasFoundLeader();
     outbox.close();
     schedule.onLost(election, nowNanos);
-    if (election.cause() == Cause.MEMBERSHIP_CHANGE) {
+    if (election.cause() == ElectionCause.MEMBERSHIP_CHANGE) {
       reconfigurationFailure = election.reason();
     }
     transitionTo(new FollowerRole());
@@ -296,7 +297,7 @@ public final class RoleManager {
       Leadership ending = leading.leader().leadership();
       stepDown("a membership change needs a new epoch", nowNanos);
       schedule.onResigned(ending, nowNanos);
-      startElection(Cause.MEMBERSHIP_CHANGE, false, members, nowNanos);
+      startElection(ElectionCause.MEMBERSHIP_CHANGE, false, members, nowNanos);
     }
   }
 
@@ -313,7 +314,7 @@ public final class RoleManager {
     }
     stepDown("an operator promotes it to a new epoch", nowNanos);
     promotion.begin(deadlineNanos, callback);
-    startElection(Cause.PROMOTION_OR_TRANSFER, force, nowNanos);
+    startElection(ElectionCause.PROMOTION_OR_TRANSFER, force, nowNanos);
   }
 
   private @Nullable String promotionRejection(boolean force, long nowNanos) {
@@ -325,7 +326,7 @@ public final class RoleManager {
         && !(force && leading.leader().hasFollowerOutsideEpoch())) {
       return "this node leads already";
     }
-    if (promotion.isPending() || isElectionFor(Cause.PROMOTION_OR_TRANSFER)) {
+    if (promotion.isPending() || isElectionFor(ElectionCause.PROMOTION_OR_TRANSFER)) {
       return "a promotion of this node is under way";
     }
     // Without disks, a follower cannot tell whether its leader is alive.
@@ -363,7 +364,7 @@ public final class RoleManager {
    */
   public void onTimeoutNow(long nowNanos) {
     if (!promotion.isPending() && (!role.isCandidate() || isOnlyProbing())) {
-      startElection(Cause.PROMOTION_OR_TRANSFER, false, nowNanos);
+      startElection(ElectionCause.PROMOTION_OR_TRANSFER, false, nowNanos);
     }
   }
 
@@ -375,7 +376,7 @@ public final class RoleManager {
     boolean abandoned =
         settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
     if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
-      startElection(Cause.REELECTION, false, nowNanos);
+      startElection(ElectionCause.REELECTION, false, nowNanos);
     }
   }
 
@@ -417,8 +418,8 @@ public final class RoleManager {
     // Only an election that is meant to replace a live leader continues. Any other would let a
     // node that has missed a few heartbeats depose a working leader.
     boolean replacesLeader =
-        election.cause() == Cause.PROMOTION_OR_TRANSFER
-            || (election.cause() == Cause.TAKEOVER && heartbeat.health().shortOfQuorum());
+        election.cause() == ElectionCause.PROMOTION_OR_TRANSFER
+            || (election.cause() == ElectionCause.TAKEOVER && heartbeat.health().shortOfQuorum());
     return !replacesLeader;
   }
 
@@ -466,7 +467,7 @@ public final class RoleManager {
   private boolean isOnlyProbing() {
     return role instanceof CandidateRole candidate
         && (candidate.election().isProbingTakeover()
-            || (isElectionFor(Cause.TIMEOUT) && candidate.election().isPreVote() && !leaderLost));
+            || (isElectionFor(ElectionCause.TIMEOUT) && candidate.election().isPreVote() && !leaderLost));
   }
 
   /** A candidate that has this node's vote has made contact, and gets time to win. */
@@ -532,7 +533,7 @@ public final class RoleManager {
     return members != null && members.isRemoved();
   }
 
-  public boolean isElectionFor(Cause cause) {
+  public boolean isElectionFor(ElectionCause cause) {
     return role instanceof CandidateRole candidate && candidate.election().cause() == cause;
   }
 
@@ -598,7 +599,7 @@ public final class RoleManager {
    */
   public boolean wantsToLead() {
     return role.isLeader()
-        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION_OR_TRANSFER) && !isOnlyProbing())
+        || (role.isCandidate() && !isElectionFor(ElectionCause.PROMOTION_OR_TRANSFER) && !isOnlyProbing())
         || schedule.seeksReelection();
   }
 

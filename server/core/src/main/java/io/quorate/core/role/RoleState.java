@@ -1,6 +1,8 @@
 package io.quorate.core.role;
 
 import io.quorate.core.election.Election;
+import io.quorate.core.handle.ElectionHandle;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Reply;
@@ -80,6 +82,11 @@ public sealed interface RoleState {
 
   /** Runs an election. The node still applies what a leader sends. */
   record CandidateRole(Election election) implements RoleState {
+    /** The election, for code outside the core. */
+    public ElectionHandle handle() {
+      return election;
+    }
+
     @Override
     public boolean mayBecome(RoleState next) {
       return !next.isLeader() || election.stage() == Election.Stage.WON;
@@ -117,6 +124,11 @@ public sealed interface RoleState {
    * @param sinceNanos when the node assumed this role
    */
   record LeaderRole(Leader leader, long sinceNanos) implements RoleState {
+    /** The leader, for code outside the core. */
+    public LeaderHandle handle() {
+      return leader;
+    }
+
     @Override
     public boolean isServing() {
       return leader.isServing();

@@ -146,7 +146,7 @@ public final class Backlog {
   /**
    * Appends the mutation with the next version, and drops the oldest ones above the limit.
    *
-   * @param quorum the write's quorum, at most {@code Followers.MAX}
+   * @param quorum the write's quorum, at most {@code Membership.MAX_FOLLOWERS}
    */
   void append(Mutation mutation, int quorum) {
     last++;

@@ -1,4 +1,4 @@
-package io.quorate.core.membership;
+package io.quorate.core.view;
 
 /**
  * The outcome of a switchover, a membership change or a quorum change.
@@ -19,7 +19,7 @@ public record ClusterChangeOutcome(Kind kind, String reason, long epoch, long pa
     UNKNOWN
   }
 
-  static ClusterChangeOutcome done(long epoch, long pausedNanos) {
+  public static ClusterChangeOutcome done(long epoch, long pausedNanos) {
     return new ClusterChangeOutcome(Kind.DONE, "", epoch, pausedNanos);
   }
 
@@ -27,7 +27,7 @@ public record ClusterChangeOutcome(Kind kind, String reason, long epoch, long pa
     return new ClusterChangeOutcome(Kind.REFUSED, reason, 0, 0);
   }
 
-  static ClusterChangeOutcome unknown(String reason) {
+  public static ClusterChangeOutcome unknown(String reason) {
     return new ClusterChangeOutcome(Kind.UNKNOWN, reason, 0, 0);
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.core.follower;
+package io.quorate.core.view;
 
 import org.jspecify.annotations.Nullable;
 

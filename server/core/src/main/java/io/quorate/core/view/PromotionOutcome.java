@@ -1,4 +1,4 @@
-package io.quorate.core.role;
+package io.quorate.core.view;
 
 import io.quorate.core.data.EpochState;
 
@@ -23,15 +23,15 @@ public record PromotionOutcome(
     TIMED_OUT
   }
 
-  static PromotionOutcome done(EpochState epochState) {
+  public static PromotionOutcome done(EpochState epochState) {
     return new PromotionOutcome(Kind.DONE, "", 0, 0, epochState);
   }
 
-  static PromotionOutcome refused(String reason, int votes, int needed) {
+  public static PromotionOutcome refused(String reason, int votes, int needed) {
     return new PromotionOutcome(Kind.REFUSED, reason, votes, needed, EpochState.NONE);
   }
 
-  static PromotionOutcome timedOut(String reason) {
+  public static PromotionOutcome timedOut(String reason) {
     return new PromotionOutcome(Kind.TIMED_OUT, reason, 0, 0, EpochState.NONE);
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.core.response;
+package io.quorate.core.view;
 
 /** The outcome of waiting for a version. */
 public enum VersionWaitOutcome {

@@ -1,4 +1,4 @@
-/** Immutable views of a leader's state, for status and metrics. */
+/** Immutable reports of the core: its state for status and metrics, and outcomes of requests. */
 @NullMarked
 package io.quorate.core.view;
 

@@ -2,8 +2,8 @@ package io.quorate.core.write;
 
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.replicate.Followers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,10 +41,10 @@ final class PendingWrites {
   private int size;
 
   /** The number of pending writes for each quorum size. */
-  private final int[] countByQuorum = new int[Followers.MAX + 1];
+  private final int[] countByQuorum = new int[Membership.MAX_FOLLOWERS + 1];
 
   /** The number of pending writes for each number of zones. */
-  private final int[] countByZones = new int[Followers.MAX + 2];
+  private final int[] countByZones = new int[Membership.MAX_FOLLOWERS + 2];
 
   /** How many pending writes require several zones. */
   private int zoned;

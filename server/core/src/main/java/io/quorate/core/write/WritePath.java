@@ -2,6 +2,7 @@ package io.quorate.core.write;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.handle.WritesHandle;
 import io.quorate.core.kv.Expirer;
 import io.quorate.core.kv.WaitingConditions;
 import io.quorate.core.kv.WriteObserver;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requests and expiry may be passed only while the leader serves.
  */
-public final class WritePath {
+public final class WritePath implements WritesHandle {
 
   private final LeaderContext context;
   private final AppendedWrites writes;
@@ -70,6 +71,7 @@ public final class WritePath {
     return replicator;
   }
 
+  @Override
   public Expirer expirer() {
     return proposer.expirer();
   }
@@ -80,6 +82,7 @@ public final class WritePath {
   }
 
   /** Whether the latest write that did not fit in the store would be refused again. */
+  @Override
   public boolean isStoreStillFull() {
     return proposer.space().isStillFull();
   }
@@ -99,6 +102,7 @@ public final class WritePath {
   }
 
   /** Call this before the first write. */
+  @Override
   public void setObserver(WriteObserver observer) {
     writes.setObserver(observer);
   }
@@ -147,6 +151,7 @@ public final class WritePath {
   }
 
   /** How many writes are pending, and have not timed out. A list counts as its items. */
+  @Override
   public int unconfirmed() {
     return writes.pending().waiting() + writes.pending().furtherItems();
   }
@@ -156,6 +161,7 @@ public final class WritePath {
    * zones counts as waiting for all, because the fastest may share a zone. So does a recent stuck
    * write.
    */
+  @Override
   public int largestQuorum() {
     if (writes.pending().mostZones() > 1 || confirmer.hasRecentStuckWrite()) {
       return context.followers().sizeWithLearner();
@@ -165,6 +171,7 @@ public final class WritePath {
   }
 
   /** Whether no pending write has {@code w=0}. */
+  @Override
   public boolean everyWriteNeedsAFollower() {
     return writes.pending().countWithQuorum(0) == 0;
   }
@@ -202,10 +209,12 @@ public final class WritePath {
    * completed by this follower. The sum over all followers is the number of all such writes,
    * including those confirmed after their response has timed out.
    */
+  @Override
   public long completions(int required, int follower) {
     return confirmer.completions().of(required, follower);
   }
 
+  @Override
   public LeaderStatus status() {
     PendingWrites pending = writes.pending();
     Write oldest = pending.oldest();

@@ -30,6 +30,7 @@ import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.ReadLeasePromise;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.view.ElectionCause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,15 +57,15 @@ final class ElectionTest {
 
   /** A candidate among three nodes, which needs two votes. */
   private Election election(boolean force) {
-    return election(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, force);
+    return election(ElectionCause.PROMOTION_OR_TRANSFER, force);
   }
 
-  private Election election(ElectionSettings.Cause cause, boolean force) {
+  private Election election(ElectionCause cause, boolean force) {
     state.enterEpoch(new EpochState(HELD, 0, false, false, List.of()));
     return start(cause, force);
   }
 
-  private Election start(ElectionSettings.Cause cause, boolean force) {
+  private Election start(ElectionCause cause, boolean force) {
     return new Election(
         new ElectionSettings(
             cause,
@@ -127,7 +128,7 @@ final class ElectionTest {
 
   @Test
   void lastLeaderWaitsUntilReadLeasesGivenToItExpire() {
-    Election election = election(ElectionSettings.Cause.REELECTION, false);
+    Election election = election(ElectionCause.REELECTION, false);
     election.tick(0);
     bothReportReadLeases(election, 1);
     for (long now = 10; now < 50 * TIMEOUT_NANOS; now += 10) {
@@ -191,7 +192,7 @@ final class ElectionTest {
 
   @Test
   void emptyNodeReportsLostDataOnlyOnceAnotherHasSome() {
-    Election election = start(ElectionSettings.Cause.REELECTION, false);
+    Election election = start(ElectionCause.REELECTION, false);
     election.tick(0);
     assertThat(election.isFounding()).isTrue();
     assertThat(election.reason()).endsWith("waiting for b, c").doesNotContain("lost");
@@ -203,7 +204,7 @@ final class ElectionTest {
 
   @Test
   void emptyCandidateWaitsUntilAVoteThatItMayHaveForgottenHasExpired() {
-    Election election = start(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, false);
+    Election election = start(ElectionCause.PROMOTION_OR_TRANSFER, false);
     election.tick(0);
     replyToPreVote(election, 0, 0, 1);
     replyToPreVote(election, 1, 0, 1);
@@ -236,7 +237,7 @@ final class ElectionTest {
 
   @Test
   void membershipChangeWaitsOneLinkTimeoutForVotersThatItNeeds() {
-    Election election = election(ElectionSettings.Cause.MEMBERSHIP_CHANGE, false);
+    Election election = election(ElectionCause.MEMBERSHIP_CHANGE, false);
     election.tick(0);
     election.tick(TIMEOUT_NANOS - 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
@@ -246,7 +247,7 @@ final class ElectionTest {
 
   @Test
   void shortfallNamesOnlyThePeersThatHaveLostTheirData() {
-    Election election = start(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, false);
+    Election election = start(ElectionCause.PROMOTION_OR_TRANSFER, false);
     election.tick(0);
     HeartbeatReply wiped =
         Cores.accepted(new ProcessIdentity(11, 1), Leadership.NONE, Leadership.NONE, 0);
@@ -256,7 +257,7 @@ final class ElectionTest {
   }
 
   /** A candidate that has requested both votes, within the first link timeout. */
-  private Election voting(ElectionSettings.Cause cause) {
+  private Election voting(ElectionCause cause) {
     Election election = election(cause, false);
     for (long now = 0; election.isPreVote() && now < TIMEOUT_NANOS; now += 10) {
       election.tick(now);
@@ -283,7 +284,7 @@ final class ElectionTest {
 
   @Test
   void candidateAfterATimeoutContinuesWhileItCanOutvoteARival() {
-    Election election = voting(ElectionSettings.Cause.TIMEOUT);
+    Election election = voting(ElectionCause.TIMEOUT);
     refuseForARival(election, 0);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     refuseForARival(election, 1);
@@ -292,7 +293,7 @@ final class ElectionTest {
 
   @Test
   void promotionEndsAtTheFirstVoteForARival() {
-    Election election = voting(ElectionSettings.Cause.PROMOTION_OR_TRANSFER);
+    Election election = voting(ElectionCause.PROMOTION_OR_TRANSFER);
     refuseForARival(election, 0);
     assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
   }
@@ -307,22 +308,22 @@ final class ElectionTest {
 
   @Test
   void onlyDefeatsThatUseUpAnEpochDelayTheNextElection() {
-    assertThat(isDueAHeartbeatAfterManyDefeats(election(ElectionSettings.Cause.TIMEOUT, false)))
+    assertThat(isDueAHeartbeatAfterManyDefeats(election(ElectionCause.TIMEOUT, false)))
         .isTrue();
-    assertThat(isDueAHeartbeatAfterManyDefeats(voting(ElectionSettings.Cause.TIMEOUT))).isFalse();
+    assertThat(isDueAHeartbeatAfterManyDefeats(voting(ElectionCause.TIMEOUT))).isFalse();
   }
 
   @Test
   void formerLeaderAddsJitterToThePauseBeforeItsNextElection() {
     var schedule = new ElectionSchedule(LIMITS);
-    schedule.onLost(election(ElectionSettings.Cause.REELECTION, false), 0);
+    schedule.onLost(election(ElectionCause.REELECTION, false), 0);
     assertThat(schedule.isDue(TIMEOUT_NANOS)).isFalse();
     assertThat(schedule.isDue(2 * TIMEOUT_NANOS)).isTrue();
   }
 
   @Test
   void peerThatRepliesToThePreVoteLateStillGetsAVoteRequest() {
-    Election election = election(ElectionSettings.Cause.TIMEOUT, false);
+    Election election = election(ElectionCause.TIMEOUT, false);
     election.tick(0);
     replyToPreVote(election, 0, 0, 1);
     election.tick(100);

@@ -14,6 +14,7 @@ import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.view.ElectionCause;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ final class VoteCollectorTest {
   private static final Leadership CANDIDATE = new Leadership(2, 22);
   private static final ElectionSettings SETTINGS =
       new ElectionSettings(
-          ElectionSettings.Cause.PROMOTION_OR_TRANSFER,
+          ElectionCause.PROMOTION_OR_TRANSFER,
           false,
           Leadership.NONE,
           22,

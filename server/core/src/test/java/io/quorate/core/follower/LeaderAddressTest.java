@@ -2,6 +2,7 @@ package io.quorate.core.follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.view.LeaderAddress;
 import org.junit.jupiter.api.Test;
 
 final class LeaderAddressTest {

@@ -6,6 +6,7 @@ import io.quorate.core.Cores;
 import io.quorate.core.HeartbeatOutbox;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.MembershipChangeRequest;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;

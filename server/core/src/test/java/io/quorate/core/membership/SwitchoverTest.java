@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.ScriptedCluster;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package io.quorate.core.story;
 import io.quorate.core.TestRequests;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Operation;
 import io.quorate.core.kv.WriteRequest;
-import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
@@ -170,7 +170,7 @@ final class Story {
           node(last)
               .changeMinimum(
                   rest.get(0).equals("auto")
-                      ? MinimumQuorum.AUTOMATIC
+                      ? QuorumChange.AUTOMATIC
                       : Integer.parseInt(rest.get(0)));
       case "default" -> node(last).changeDefault(Integer.parseInt(rest.get(0)));
       case "label" ->

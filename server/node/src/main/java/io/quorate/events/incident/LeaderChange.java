@@ -1,6 +1,6 @@
 package io.quorate.events.incident;
 
-import io.quorate.core.election.ElectionSettings.Cause;
+import io.quorate.core.view.ElectionCause;
 import io.quorate.events.AdminOperation;
 import io.quorate.events.Detail;
 import io.quorate.events.Event;
@@ -68,7 +68,7 @@ final class LeaderChange {
     return cause().filter(cause -> mayCause(act, cause)).isPresent();
   }
 
-  private static boolean mayCause(Act act, Cause cause) {
+  private static boolean mayCause(Act act, ElectionCause cause) {
     return switch (cause) {
       case MEMBERSHIP_CHANGE -> act.is(AdminOperation.MEMBERS);
       case PROMOTION_OR_TRANSFER ->
@@ -93,8 +93,8 @@ final class LeaderChange {
         .reduce((earlier, later) -> later);
   }
 
-  private Optional<Cause> cause() {
-    return winnersStart().flatMap(event -> event.constant(Detail.CAUSE, Cause.class));
+  private Optional<ElectionCause> cause() {
+    return winnersStart().flatMap(event -> event.constant(Detail.CAUSE, ElectionCause.class));
   }
 
   Incident toIncident() {
@@ -136,7 +136,7 @@ final class LeaderChange {
     return cause().map(this::describe).orElse("");
   }
 
-  private String describe(Cause cause) {
+  private String describe(ElectionCause cause) {
     return switch (cause) {
       case TIMEOUT, TAKEOVER -> " after an election";
       case PROMOTION_OR_TRANSFER ->

@@ -6,7 +6,7 @@ import io.quorate.access.Login;
 import io.quorate.audit.Holders;
 import io.quorate.audit.WriteOrigin;
 import io.quorate.core.data.Key;
-import io.quorate.core.queue.KeyWaiters;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;

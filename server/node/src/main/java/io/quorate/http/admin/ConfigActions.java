@@ -2,9 +2,8 @@ package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.cluster.Settings;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.core.data.QuorumChange;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.error.ErrorCode;
 import io.quorate.events.AdminOperation;
 import io.quorate.http.exchange.AsyncResponse;
@@ -131,7 +130,7 @@ public final class ConfigActions {
         JsonText.object(
             json -> {
               write(json, settings, leader.followerIds());
-              if (minimum == MinimumQuorum.AUTOMATIC) {
+              if (minimum == QuorumChange.AUTOMATIC) {
                 json.writeStringField("min_write_quorum", "auto");
               } else {
                 json.writeNumberField("min_write_quorum", minimum);

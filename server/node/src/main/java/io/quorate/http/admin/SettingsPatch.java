@@ -5,9 +5,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
@@ -277,7 +276,7 @@ final class SettingsPatch {
 
   private int minimum(JsonParser parser, JsonToken token) throws IOException {
     if (token == JsonToken.VALUE_STRING && parser.getText().equals(AUTO)) {
-      return MinimumQuorum.AUTOMATIC;
+      return QuorumChange.AUTOMATIC;
     }
     int number = count(parser.getText(), token);
     int max = Math.max(1, followers);

@@ -1,7 +1,7 @@
 package io.quorate.http.exchange;
 
 import io.quorate.activity.ActivitySampler;
-import io.quorate.core.replicate.Followers;
+import io.quorate.core.data.Membership;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
@@ -26,7 +26,7 @@ public final class HttpCounts {
    * loop.
    */
   private final AtomicReferenceArray<Durations> writes =
-      new AtomicReferenceArray<>(Followers.MAX + 1);
+      new AtomicReferenceArray<>(Membership.MAX_FOLLOWERS + 1);
 
   /** Open connections, including those being rejected. */
   public final AtomicInteger connections = new AtomicInteger();

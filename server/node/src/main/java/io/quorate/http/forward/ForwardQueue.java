@@ -2,7 +2,7 @@ package io.quorate.http.forward;
 
 import io.netty.channel.EventLoop;
 import io.quorate.access.TlsFailure;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;

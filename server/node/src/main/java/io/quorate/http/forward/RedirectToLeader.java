@@ -1,7 +1,7 @@
 package io.quorate.http.forward;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;

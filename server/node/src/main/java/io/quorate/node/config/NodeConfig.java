@@ -5,7 +5,6 @@ import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.replicate.Followers;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.ReceiptReserve;
@@ -130,7 +129,7 @@ public record NodeConfig(
             ? List.of()
             : isFirst
                 ? cluster.subList(1, cluster.size())
-                : environment.nodeUrls(Variable.FOLLOWER_URLS, Followers.MAX);
+                : environment.nodeUrls(Variable.FOLLOWER_URLS, Membership.MAX_FOLLOWERS);
     List<HttpUrl> spareFor = spareFor(environment);
     boolean expectsPeers =
         !cluster.isEmpty()
@@ -194,7 +193,7 @@ public record NodeConfig(
 
   /** The initial members from CLUSTER_URLS; empty if that variable is not set. */
   private static List<HttpUrl> cluster(Environment environment) throws InvalidVariableException {
-    List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Followers.MAX + 1);
+    List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Membership.MAX_FOLLOWERS + 1);
     boolean isCompatible =
         environment.get(Variable.NODE_URL).isPresent()
             && environment.get(Variable.ROLE).isEmpty()
@@ -207,7 +206,7 @@ public record NodeConfig(
   }
 
   private static List<HttpUrl> spareFor(Environment environment) throws InvalidVariableException {
-    List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Followers.MAX + 1);
+    List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Membership.MAX_FOLLOWERS + 1);
     if (!urls.isEmpty() && DiskVariables.isInMemory(environment)) {
       throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
@@ -308,7 +307,7 @@ public record NodeConfig(
         isAuto(environment, Variable.WRITE_QUORUM)
             ? MAJORITY
             : environment.text(Variable.WRITE_QUORUM);
-    int max = role == Role.LEADER ? followers : Followers.MAX;
+    int max = role == Role.LEADER ? followers : Membership.MAX_FOLLOWERS;
     int quorum =
         switch (text) {
           case MAJORITY -> Membership.majority(followers);
@@ -328,7 +327,7 @@ public record NodeConfig(
   /** A leader without followers accepts only 1, although that quorum is unreachable. */
   private static int minWriteQuorum(Environment environment, Role role, int followers)
       throws InvalidVariableException {
-    int max = role == Role.LEADER ? Math.max(1, followers) : Followers.MAX;
+    int max = role == Role.LEADER ? Math.max(1, followers) : Membership.MAX_FOLLOWERS;
     return isAuto(environment, Variable.MIN_WRITE_QUORUM)
         ? 1
         : (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);

@@ -3,7 +3,7 @@ package io.quorate.node.control;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;

@@ -8,7 +8,7 @@ import io.quorate.cluster.HttpUrl;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.data.ZoneSettings;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;

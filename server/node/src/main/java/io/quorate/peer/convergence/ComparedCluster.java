@@ -3,7 +3,7 @@ package io.quorate.peer.convergence;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.compare.Findings;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FollowerView;
@@ -20,13 +20,13 @@ public record ComparedCluster(
     EventLoop loop,
     Node core,
     String leaderId,
-    Leader leader,
+    LeaderHandle leader,
     List<FollowerLink> links,
     LocalReplica local) {
 
   boolean isLeading() {
     return core.role() instanceof RoleState.LeaderRole leading
-        && leading.leader().equals(leader)
+        && leading.handle().equals(leader)
         && leader.servingState() != ServingState.Basic.STOPPING;
   }
 

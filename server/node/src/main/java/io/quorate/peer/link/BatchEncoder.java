@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.peer.format.Bytes;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class BatchEncoder {
 
-  private final Supplier<Leader> leader;
+  private final Supplier<LeaderHandle> leader;
   private final Executor loop;
 
   /** The mutations that {@link #encodeShared} encoded last in this turn of the loop. */
@@ -32,7 +32,7 @@ public final class BatchEncoder {
   private final MutationCodec.Sink sink =
       (array, offset, bytes) -> batch.writeBytes(array, offset, bytes);
 
-  public BatchEncoder(Supplier<Leader> leader, Executor loop) {
+  public BatchEncoder(Supplier<LeaderHandle> leader, Executor loop) {
     this.leader = leader;
     this.loop = loop;
   }

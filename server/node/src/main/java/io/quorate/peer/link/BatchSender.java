@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.message.Outbox;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.peer.format.ReplicationFormat;
@@ -69,7 +69,7 @@ public final class BatchSender implements SenderPriority.Sender {
   }
 
   private final FlushScheduler flushScheduler;
-  private final Supplier<Leader> leader;
+  private final Supplier<LeaderHandle> leader;
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
   private final SendWindow window;
@@ -121,7 +121,7 @@ public final class BatchSender implements SenderPriority.Sender {
   /** Starts with no writes. */
   public BatchSender(
       FlushScheduler flushScheduler,
-      Supplier<Leader> leader,
+      Supplier<LeaderHandle> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
       SendWindow window,

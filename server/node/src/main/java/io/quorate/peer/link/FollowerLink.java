@@ -11,8 +11,8 @@ import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.identity.ClusterHeader;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.message.HeartbeatReply;
 import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
@@ -101,7 +101,7 @@ public final class FollowerLink {
       String nodeId,
       EventLoop loop,
       Node core,
-      Supplier<Leader> leading,
+      Supplier<LeaderHandle> leading,
       LinkPool pool,
       BatchEncoder encoder,
       InjectedDelay delay,

@@ -14,7 +14,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.handle.LeaderHandle;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Probe;
@@ -115,16 +115,16 @@ public final class Links implements Outbox {
     return flushes != null
         && flushes.isNewestWriteUnsent()
         && core().role() instanceof LeaderRole leading
-        && leading.leader().writes().everyWriteNeedsAFollower();
+        && leading.handle().writes().everyWriteNeedsAFollower();
   }
 
   private Node core() {
     return Objects.requireNonNull(core, "the links serve no core yet");
   }
 
-  private Leader leader() {
+  private LeaderHandle leader() {
     if (core().role() instanceof LeaderRole leading) {
-      return leading.leader();
+      return leading.handle();
     }
     throw new IllegalStateException("this node does not lead");
   }

@@ -1,7 +1,7 @@
 package io.quorate.replication.api;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -3,16 +3,16 @@ package io.quorate.replication.api;
 import io.quorate.cluster.HttpUrl;
 import io.quorate.cluster.Settings;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.Revision;
+import io.quorate.core.kv.KeyWaiters;
 import io.quorate.core.kv.WriteObserver;
 import io.quorate.core.kv.WriteRequest;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.queue.KeyWaiters;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.peer.convergence.Convergence;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +105,7 @@ public interface LeaderReplica extends Replica {
   CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos);
 
   /**
-   * The minimum write quorum that an operator chose, or {@code MinimumQuorum.AUTOMATIC}, which
+   * The minimum write quorum that an operator chose, or {@code QuorumChange.AUTOMATIC}, which
    * accepts every {@code w}.
    */
   int fixedMinimum();

@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

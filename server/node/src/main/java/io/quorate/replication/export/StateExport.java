@@ -64,7 +64,7 @@ public final class StateExport {
       return true;
     }
     if (core.role() instanceof LeaderRole leading) {
-      return leading.leader().servingState().isServing();
+      return leading.handle().servingState().isServing();
     }
     return core.isCaughtUp()
         && state.isIntact()

@@ -279,8 +279,8 @@ public final class Watches {
 
   private String heldBack() {
     LeaderStatus.Pending write =
-        core.role() instanceof LeaderRole leading && leading.leader().servingState().isServing()
-            ? leading.leader().writes().status().heldBackBy()
+        core.role() instanceof LeaderRole leading && leading.handle().servingState().isServing()
+            ? leading.handle().writes().status().heldBackBy()
             : null;
     return write == null
         ? "held back: confirmed through "

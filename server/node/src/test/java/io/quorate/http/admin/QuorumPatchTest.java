@@ -2,8 +2,8 @@ package io.quorate.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.data.QuorumChange;
+import io.quorate.core.view.ClusterChangeOutcome;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;

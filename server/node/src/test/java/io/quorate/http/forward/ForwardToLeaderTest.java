@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.access.Credentials;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;

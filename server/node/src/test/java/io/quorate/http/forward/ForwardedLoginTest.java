@@ -6,7 +6,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
 import io.quorate.access.Secrets;
 import io.quorate.access.TestAuthority;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;

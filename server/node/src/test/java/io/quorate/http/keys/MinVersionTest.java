@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.core.view.VersionWaitOutcome;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;

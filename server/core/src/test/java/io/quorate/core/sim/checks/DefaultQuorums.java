@@ -1,10 +1,9 @@
 package io.quorate.core.sim.checks;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.world.SimWorld;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ public final class DefaultQuorums {
 
   public void onRequested(QuorumChange change) {
     mayHaveBeenAutomatic |= Boolean.TRUE.equals(change.automaticDefault());
-    mayHaveHadAutomaticMinimum |= Objects.equals(change.minimum(), MinimumQuorum.AUTOMATIC);
+    mayHaveHadAutomaticMinimum |= Objects.equals(change.minimum(), QuorumChange.AUTOMATIC);
   }
 
   /** As {@link #lowest}, at any time since this one on the leader's clock. */

@@ -3,7 +3,7 @@ package io.quorate.core.sim.checks;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
-import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.data.MembershipChangeRequest;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.world.SimEvent;

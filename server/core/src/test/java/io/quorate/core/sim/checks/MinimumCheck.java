@@ -1,14 +1,13 @@
 package io.quorate.core.sim.checks;
 
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.QuorumPolicy;
-import io.quorate.core.membership.ClusterChangeOutcome;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.world.SimEvent;
 import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -222,7 +221,7 @@ public final class MinimumCheck {
       return;
     }
     Integer minimum = change.minimum();
-    if (minimum != null && minimum != MinimumQuorum.AUTOMATIC) {
+    if (minimum != null && minimum != QuorumChange.AUTOMATIC) {
       requireSettled(
           ledger, change, policy -> policy.minimumOr(world.plan.initialMinimum()) == minimum);
     }

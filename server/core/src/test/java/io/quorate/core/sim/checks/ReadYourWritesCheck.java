@@ -1,12 +1,12 @@
 package io.quorate.core.sim.checks;
 
-import io.quorate.core.response.VersionWaitOutcome;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.world.Plan;
 import io.quorate.core.sim.world.SimEvent;
 import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
 import io.quorate.core.store.Entry;
+import io.quorate.core.view.VersionWaitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,8 +1,7 @@
 package io.quorate.core.sim.faults;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.quorum.MinimumQuorum;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.sim.clients.Clients;
 import io.quorate.core.sim.world.NarrowLink;
 import io.quorate.core.sim.world.Plan;
@@ -295,7 +294,7 @@ public final class Faults {
     if (leader != null) {
       int minimum =
           random.nextInt(3) == 0
-              ? MinimumQuorum.AUTOMATIC
+              ? QuorumChange.AUTOMATIC
               : random.nextInt(1, Math.max(1, leader.leader().followers().size()) + 1);
       operator.changeQuorums(
           leader,

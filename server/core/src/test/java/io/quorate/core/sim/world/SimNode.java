@@ -9,7 +9,6 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.health.HandoverReason;
 import io.quorate.core.identity.ClientAccess;
 import io.quorate.core.leader.Leader;
@@ -30,6 +29,7 @@ import io.quorate.core.sim.checks.Vote;
 import io.quorate.core.sim.clients.ClientRequest;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.view.ElectionCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -273,7 +273,7 @@ public final class SimNode implements Outbox {
   /** Whether this node says that it runs because its leader reaches too few followers. */
   public boolean isTakingOver() {
     return node().role() instanceof CandidateRole candidate
-        && candidate.election().cause() == ElectionSettings.Cause.TAKEOVER;
+        && candidate.election().cause() == ElectionCause.TAKEOVER;
   }
 
   /** Checks a reply that this node sends. */

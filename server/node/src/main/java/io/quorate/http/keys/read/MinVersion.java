@@ -1,7 +1,7 @@
 package io.quorate.http.keys.read;
 
 import io.quorate.core.data.Revision;
-import io.quorate.core.response.VersionWaitOutcome;
+import io.quorate.core.view.VersionWaitOutcome;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;

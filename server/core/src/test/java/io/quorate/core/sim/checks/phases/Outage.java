@@ -2,12 +2,12 @@ package io.quorate.core.sim.checks.phases;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.QuorumChange;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Change;
 import io.quorate.core.kv.Condition;
 import io.quorate.core.kv.Waiter;
-import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.sim.checks.InvariantViolation;
 import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.checks.Ledger;
