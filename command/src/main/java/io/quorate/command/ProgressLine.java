@@ -1,10 +1,10 @@
-package io.quorate.loadgen.engine.monitor;
+package io.quorate.command;
 
-import io.quorate.command.Screen;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,20 +18,23 @@ public final class ProgressLine {
   private final PrintStream out;
   private final boolean live;
   private final int columns;
-  private long lastNanos = System.nanoTime();
+  private final LongSupplier nanoClock;
+  private long lastNanos;
   private boolean lineVisible;
 
   public ProgressLine(PrintStream out, boolean live) {
-    this(out, live, live ? Screen.measure().columns() : Integer.MAX_VALUE);
+    this(out, live, live ? Screen.measure().columns() : Integer.MAX_VALUE, System::nanoTime);
   }
 
   /**
    * @param columns how wide the terminal is: a line that wrapped could not be erased
    */
-  ProgressLine(PrintStream out, boolean live, int columns) {
+  public ProgressLine(PrintStream out, boolean live, int columns, LongSupplier nanoClock) {
     this.out = out;
     this.live = live;
     this.columns = columns;
+    this.nanoClock = nanoClock;
+    this.lastNanos = nanoClock.getAsLong();
   }
 
   public static ProgressLine silent() {
@@ -39,31 +42,50 @@ public final class ProgressLine {
     return new ProgressLine(nowhere, false);
   }
 
+  /** A bar of this many cells. */
+  public static String bar(int filled, int cells) {
+    return "[" + "#".repeat(filled) + "-".repeat(cells - filled) + "]";
+  }
+
+  boolean isLive() {
+    return live;
+  }
+
   /** Shows the line, unless the last one was shown only just before. */
-  void update(Supplier<String> line) {
-    long nowNanos = System.nanoTime();
+  public void update(Supplier<String> line) {
+    long nowNanos = nanoClock.getAsLong();
     Duration interval = live ? LIVE_INTERVAL : PLAIN_INTERVAL;
     if (nowNanos - lastNanos < interval.toNanos()) {
       return;
     }
     lastNanos = nowNanos;
     if (live) {
-      String text = line.get();
-      out.print(Screen.ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
-      out.flush();
-      lineVisible = true;
+      draw(line.get());
     } else {
       out.println(line.get());
     }
   }
 
-  /** Prints a permanent line. */
-  public void print(String line) {
+  /** Replaces the line at once. Only for a terminal. */
+  public void draw(String text) {
+    out.print(Screen.ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
+    out.flush();
+    lineVisible = true;
+  }
+
+  /** Erases the line, so that other text can be printed. */
+  public void erase() {
     if (lineVisible) {
       out.print(Screen.ERASE_LINE);
+      out.flush();
       lineVisible = false;
     }
+  }
+
+  /** Prints a permanent line. */
+  public void print(String line) {
+    erase();
     out.println(line);
-    lastNanos = System.nanoTime();
+    lastNanos = nanoClock.getAsLong();
   }
 }

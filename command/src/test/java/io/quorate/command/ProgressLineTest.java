@@ -1,4 +1,4 @@
-package io.quorate.loadgen.engine.monitor;
+package io.quorate.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -48,7 +48,7 @@ final class ProgressLineTest {
   }
 
   private ProgressLine progress(boolean live) {
-    return new ProgressLine(new PrintStream(out, true, StandardCharsets.UTF_8), live, 80);
+    return new ProgressLine(new PrintStream(out, true, StandardCharsets.UTF_8), live, 80, System::nanoTime);
   }
 
   private String printed() {

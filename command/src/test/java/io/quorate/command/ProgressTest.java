@@ -13,8 +13,8 @@ final class ProgressTest {
   @Test
   void barFitsTheWindowAndIsErased() {
     var err = new ByteArrayOutputStream();
-    try (var progress =
-        new Progress(new PrintStream(err, true, UTF_8), "scanned", new Screen(24, 37), () -> 0)) {
+    var line = new ProgressLine(new PrintStream(err, true, UTF_8), true, 37, () -> 0);
+    try (var progress = new Progress(line, "scanned")) {
       progress.update(10, 90, "keys");
     }
     assertThat(err.toString(UTF_8))
@@ -25,8 +25,8 @@ final class ProgressTest {
   void progressInAPipeIsAnOccasionalLine() {
     var err = new ByteArrayOutputStream();
     var clock = new AtomicLong();
-    try (var progress =
-        new Progress(new PrintStream(err, true, UTF_8), "scanned", null, clock::get)) {
+    var line = new ProgressLine(new PrintStream(err, true, UTF_8), false, 80, clock::get);
+    try (var progress = new Progress(line, "scanned")) {
       progress.update(10, 90, "keys");
       clock.set(Duration.ofSeconds(5).toNanos());
       progress.update(20, 80, "keys");

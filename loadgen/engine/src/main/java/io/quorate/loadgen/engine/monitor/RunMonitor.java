@@ -1,5 +1,6 @@
 package io.quorate.loadgen.engine.monitor;
 
+import io.quorate.command.ProgressLine;
 import io.quorate.loadgen.engine.client.StopSignal;
 import io.quorate.loadgen.engine.load.PassRecording;
 import io.quorate.loadgen.engine.load.RunResult;

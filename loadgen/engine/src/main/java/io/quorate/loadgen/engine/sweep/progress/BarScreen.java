@@ -1,7 +1,7 @@
 package io.quorate.loadgen.engine.sweep.progress;
 
 import io.quorate.client.http.Threads;
-import io.quorate.command.Screen;
+import io.quorate.command.ProgressLine;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.Executors;
@@ -13,24 +13,20 @@ import org.jspecify.annotations.Nullable;
 final class BarScreen extends OutputStream {
   private static final long REDRAW_MILLIS = 250;
 
-  private enum Line {
-    EMPTY,
-    TEXT,
-    BAR
-  }
-
   private final PrintStream out;
   private final int columns;
+  private final ProgressLine line;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(task -> Threads.daemon("progress", task));
   private @Nullable ProgressBar bar;
 
-  /** What the cursor's line holds. */
-  private Line line = Line.EMPTY;
+  /** Whether the cursor is after text on its line, which the bar must not replace. */
+  private boolean afterText;
 
   BarScreen(PrintStream out, int columns) {
     this.out = out;
     this.columns = columns;
+    this.line = new ProgressLine(out, /* live= */ true, columns, System::nanoTime);
   }
 
   int columns() {
@@ -50,18 +46,8 @@ final class BarScreen extends OutputStream {
   }
 
   private synchronized void draw() {
-    if (bar != null && line != Line.TEXT) {
-      out.print(Screen.ERASE_LINE + bar.line(columns));
-      out.flush();
-      line = Line.BAR;
-    }
-  }
-
-  private void erase() {
-    if (line == Line.BAR) {
-      out.print(Screen.ERASE_LINE);
-      out.flush();
-      line = Line.EMPTY;
+    if (bar != null && !afterText) {
+      line.draw(bar.line(columns));
     }
   }
 
@@ -73,10 +59,10 @@ final class BarScreen extends OutputStream {
   @Override
   public synchronized void write(byte[] bytes, int offset, int length) {
     if (length > 0) {
-      erase();
+      line.erase();
       out.write(bytes, offset, length);
       out.flush();
-      line = bytes[offset + length - 1] == '\n' ? Line.EMPTY : Line.TEXT;
+      afterText = bytes[offset + length - 1] != '\n';
     }
   }
 
@@ -85,6 +71,6 @@ final class BarScreen extends OutputStream {
   public synchronized void close() {
     timer.shutdown();
     bar = null;
-    erase();
+    line.erase();
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.engine.sweep.progress;
 
+import io.quorate.command.ProgressLine;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
@@ -51,9 +52,8 @@ final class ProgressBar {
     String line =
         String.format(
             Locale.ROOT,
-            "[%s%s] %2.0f %%  %s of ~%s  %s",
-            "#".repeat(filled),
-            "-".repeat(cells - filled),
+            "%s %2.0f %%  %s of ~%s  %s",
+            ProgressLine.bar(filled, cells),
             100 * share,
             time(elapsed),
             time(elapsed + (1 - share) * totalSeconds),

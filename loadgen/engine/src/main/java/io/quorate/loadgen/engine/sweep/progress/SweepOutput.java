@@ -1,8 +1,8 @@
 package io.quorate.loadgen.engine.sweep.progress;
 
+import io.quorate.command.ProgressLine;
 import io.quorate.command.Screen;
 import io.quorate.loadgen.engine.client.CommandContext;
-import io.quorate.loadgen.engine.monitor.ProgressLine;
 import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
