@@ -10,12 +10,12 @@ import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Access;
-import io.quorate.it.support.client.LossyProxy;
-import io.quorate.it.support.client.LossyProxy.Action;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
+import io.quorate.node.Relay;
+import io.quorate.node.Relay.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ final class TerraformIT {
             }
             return Action.FORWARD;
           };
-      try (var proxy = new LossyProxy(url, loseFirstUnlock)) {
+      try (var proxy = new Relay(url, loseFirstUnlock)) {
         init(proxy.url());
         apply(3);
       }
@@ -126,7 +126,7 @@ final class TerraformIT {
             }
             return Action.FORWARD;
           };
-      try (var proxy = new LossyProxy(url, lockFirst)) {
+      try (var proxy = new Relay(url, lockFirst)) {
         init(proxy.url());
         assertThat(apply(3).status()).isZero();
       }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.Revision;
 import io.quorate.it.Nodes;
-import io.quorate.it.support.client.LossyProxy.Action;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
@@ -17,6 +16,7 @@ import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
+import io.quorate.node.Relay.Action;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.quorate.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.it.Nodes;
-import io.quorate.it.support.client.LossyProxy;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.CreateLoad;
+import io.quorate.node.Relay;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
@@ -80,12 +80,12 @@ final class ExactlyOnceIT {
     assertThat(injected).succeedsWithin(Eventually.LIMIT);
   }
 
-  private LossyProxy.Action injectFault(String message) {
+  private Relay.Action injectFault(String message) {
     Runnable fault = message.contains("\"versions\"") ? nextFault.getAndSet(null) : null;
     if (fault == null) {
-      return LossyProxy.Action.FORWARD;
+      return Relay.Action.FORWARD;
     }
     fault.run();
-    return LossyProxy.Action.DROP;
+    return Relay.Action.DROP;
   }
 }

@@ -1,11 +1,11 @@
 package io.quorate.it.client;
 
 import io.quorate.it.Nodes;
-import io.quorate.it.support.client.LossyProxy;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.process.ProcessNode;
+import io.quorate.node.Relay;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -15,11 +15,11 @@ import java.util.function.Function;
 
 /** Three nodes whose IDs and URLs name their proxies, so no client can learn a way around those. */
 final class ProxiedCluster implements Cluster, AutoCloseable {
-  private final List<LossyProxy> proxies = new ArrayList<>();
+  private final List<Relay> proxies = new ArrayList<>();
   private final List<NodeHandle> followers;
   private final NodeHandle leader;
 
-  ProxiedCluster(Nodes nodes, ClusterPlan plan, Function<String, LossyProxy.Action> faults)
+  ProxiedCluster(Nodes nodes, ClusterPlan plan, Function<String, Relay.Action> faults)
       throws IOException {
     followers =
         List.of(
@@ -29,9 +29,9 @@ final class ProxiedCluster implements Cluster, AutoCloseable {
   }
 
   private NodeHandle start(
-      ProcessNode node, Map<String, String> variables, Function<String, LossyProxy.Action> faults)
+      ProcessNode node, Map<String, String> variables, Function<String, Relay.Action> faults)
       throws IOException {
-    var proxy = new LossyProxy(node.url(), faults);
+    var proxy = new Relay(node.url(), faults);
     proxies.add(proxy);
     node.setVariables(variables);
     node.setVariables(
@@ -41,7 +41,7 @@ final class ProxiedCluster implements Cluster, AutoCloseable {
   }
 
   List<String> urls() {
-    return proxies.stream().map(LossyProxy::url).toList();
+    return proxies.stream().map(Relay::url).toList();
   }
 
   @Override
@@ -56,7 +56,7 @@ final class ProxiedCluster implements Cluster, AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (LossyProxy proxy : proxies) {
+    for (Relay proxy : proxies) {
       proxy.close();
     }
   }
