@@ -1,30 +1,13 @@
 package io.quorate.bench;
 
-import io.quorate.bench.app.Application.Load;
-import io.quorate.bench.builds.Build;
 import io.quorate.bench.builds.BuildComparison;
-import io.quorate.bench.builds.BuildReport;
-import io.quorate.bench.overload.Overload;
-import io.quorate.bench.overload.OverloadPicture;
-import io.quorate.bench.overload.OverloadReport;
-import io.quorate.bench.overload.OverloadRun;
 import io.quorate.bench.overload.Scenario;
-import io.quorate.bench.peers.RealDisk;
-import io.quorate.bench.queues.Checkout;
 import io.quorate.bench.queues.Condition;
 import io.quorate.bench.queues.QueueComparison;
-import io.quorate.bench.queues.QueueReport;
-import io.quorate.bench.results.Machine;
-import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
-import io.quorate.bench.results.Versions;
-import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
-import io.quorate.bench.tools.Tool;
-import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
-import io.quorate.command.ExitStatus;
 import io.quorate.command.SavedFile;
 import io.quorate.command.Terminal;
 import io.quorate.loadgen.LoadCommand;
@@ -32,7 +15,6 @@ import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import io.quorate.loadgen.engine.flags.Flags;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -40,9 +22,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the rows of the table. */
+/** Checks the options of {@code bench}, and starts one of its {@link BenchModes}. */
 @Command(
     description = {
       "Measures all published figures, and those of alternatives such as Valkey.",
@@ -165,17 +144,16 @@ final class BenchCommand extends LoadCommand {
     return run(
         terminal,
         quick ? Plan.quick(roundCount) : Plan.full(roundCount),
-        (bench, directory, date, typed) -> {
+        modes -> {
           if (builds) {
-            return builds(
-                bench, only == null ? Set.of(Row.YCSB_A) : requested, directory, date, typed);
+            return modes.builds(only == null ? Set.of(Row.YCSB_A) : requested, against, againstOptions);
           }
           if (overload) {
-            return overload(bench, scenarios, directory, date, typed);
+            return modes.overload(scenarios);
           }
           return scaling
-              ? curves(bench, directory, date, typed)
-              : table(bench, requested, directory, date, typed);
+              ? modes.curves()
+              : modes.table(requested);
         });
   }
 
@@ -193,17 +171,17 @@ final class BenchCommand extends LoadCommand {
     return run(
         terminal,
         Plan.full(roundCount(QueueComparison.DEFAULT_ROUNDS)),
-        (bench, directory, date, typed) ->
-            queues(bench, other, conditions, directory, date, typed));
+        modes ->
+            modes.queues(other, conditions));
   }
 
   private int roundCount(int byDefault) throws CommandException {
     return rounds == null ? byDefault : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
   }
 
-  /** Measures, writes the results to the directory, and returns the exit status. */
+  /** Runs the chosen mode, and returns the exit status. */
   private interface Mode {
-    int run(Bench bench, Path directory, String date, String typed) throws CommandException;
+    int run(BenchModes modes) throws CommandException;
   }
 
   private int run(Terminal terminal, Plan plan, Mode mode) throws CommandException {
@@ -219,158 +197,8 @@ final class BenchCommand extends LoadCommand {
         HttpClient client = new HttpClient()) {
       Bench bench =
           new Bench(plan, client, context(), scratch.path(), directory).withHeap(Bench.HEAP);
-      return mode.run(bench, directory, date, typed);
+      return mode.run(new BenchModes(bench, directory, date, typed));
     }
-  }
-
-  private int table(Bench bench, Set<Row> requested, Path directory, String date, String typed)
-      throws CommandException {
-    Map<String, String> tools = Versions.of(bench);
-    String commit = Versions.commit(bench, sources());
-    if (!Versions.isCleanCommit(commit)) {
-      bench.printProgress("the commit is " + commit + ", so these results cannot be published");
-    }
-    double fsyncMillis = RealDisk.fsyncMillis(directory);
-    Results results = new Results(context().out());
-    Experiments.measure(Experiments.all(sources()), bench, requested, results);
-    Run run =
-        new Run(
-            typed,
-            date,
-            commit,
-            bench.plan().rounds(),
-            bench.plan().turn().toSeconds(),
-            bench.plan().largeStoreKeys(),
-            fsyncMillis,
-            Machine.here(),
-            tools,
-            results.warmUps(),
-            results.costs(),
-            results.all());
-    String markdown = MarkdownReport.of(run);
-    write(directory.resolve("bench.json"), JsonReport.of(run));
-    write(directory.resolve("bench.md"), markdown);
-    context().out().println();
-    context().out().print(markdown);
-    context().out().println();
-    context().out().println("written to " + directory.resolve("bench.{json,md}"));
-    boolean stopped = context().stop().isRequested();
-    return stopped || results.anyFailed() ? ExitStatus.FAILED : 0;
-  }
-
-  private int curves(Bench bench, Path directory, String date, String typed)
-      throws CommandException {
-    List<ScalingCurve> measured = new Scaling(bench).measure();
-    String markdown = heading(typed, date) + ScalingReport.markdown(measured);
-    write(directory.resolve("scaling.json"), ScalingReport.json(measured));
-    write(directory.resolve("scaling.md"), markdown);
-    ScalingReport.draw(measured, directory);
-    context().out().println();
-    context().out().print(markdown);
-    context().out().println("written to " + directory);
-    boolean broken = measured.stream().anyMatch(ScalingCurve::isBroken);
-    return context().stop().isRequested() || broken ? ExitStatus.FAILED : 0;
-  }
-
-  private int overload(
-      Bench bench, Set<Scenario> scenarios, Path directory, String date, String typed)
-      throws CommandException {
-    requireRealDisk(directory);
-    String etcd = Objects.requireNonNull(Versions.of(bench).get(Tool.ETCD.command()));
-    String commit = Versions.commit(bench, sources());
-    Overload measured = new Overload(bench);
-    measured.measure(scenarios);
-    OverloadRun run =
-        new OverloadRun(
-            typed,
-            date,
-            commit,
-            Machine.here(),
-            etcd,
-            bench.plan().rounds(),
-            bench.plan().overloadStep().toSeconds(),
-            measured.curves(),
-            measured.problems());
-    String markdown = OverloadReport.markdown(run);
-    write(directory.resolve("overload.json"), Json.pretty(run));
-    write(directory.resolve("overload.md"), markdown);
-    if (!run.curves().isEmpty()) {
-      try {
-        OverloadPicture.of(run).write(directory);
-      } catch (IOException failed) {
-        throw CommandException.failed("cannot write the chart to " + directory + ": " + failed);
-      }
-    }
-    context().out().println();
-    context().out().print(markdown);
-    context().out().println("written to " + directory.resolve("overload.{json,md,svg,png}"));
-    return context().stop().isRequested() || !run.problems().isEmpty() ? ExitStatus.FAILED : 0;
-  }
-
-  private static void requireRealDisk(Path directory) throws CommandException {
-    String unsuitable = RealDisk.unsuitableReason(directory);
-    if (unsuitable != null) {
-      throw CommandException.badUsage(unsuitable);
-    }
-  }
-
-  private int builds(Bench bench, Set<Row> requested, Path directory, String date, String typed)
-      throws CommandException {
-    Load load = onlyLoad(requested);
-    Build other = Build.of(against == null ? jar() : Path.of(against), bench.scratch());
-    if (againstOptions != null) {
-      other = other.withOptions(Path.of(againstOptions));
-    }
-    requireRealDisk(directory);
-    BuildReport report =
-        new BuildComparison(bench, Build.of(jar(), bench.scratch()), other, load).measure();
-    String markdown = heading(typed, date) + report.markdown();
-    write(directory.resolve("builds.json"), report.json());
-    write(directory.resolve("builds.md"), markdown);
-    context().out().println();
-    context().out().print(markdown);
-    context().out().println("written to " + directory.resolve("builds.{json,md}"));
-    return 0;
-  }
-
-  private int queues(
-      Bench bench,
-      Path otherRoot,
-      Set<Condition> conditions,
-      Path directory,
-      String date,
-      String typed)
-      throws CommandException {
-    Checkout other = Checkout.of(otherRoot, bench.scratch());
-    Checkout own = Checkout.of(sources(), bench.scratch());
-    requireRealDisk(directory);
-    if (Tool.PYTHON.find() == null) {
-      throw CommandException.failed(Tool.PYTHON.missing());
-    }
-    QueueReport report =
-        new QueueComparison(bench, own, other, RealDisk.fsyncMillis(directory)).measure(conditions);
-    String markdown = heading(typed, date) + report.markdown();
-    write(directory.resolve("queues.json"), report.json());
-    write(directory.resolve("queues.md"), markdown);
-    context().out().println();
-    context().out().print(markdown);
-    context().out().println("written to " + directory.resolve("queues.{json,md}"));
-    return report.problems().isEmpty() ? 0 : ExitStatus.FAILED;
-  }
-
-  private static Load onlyLoad(Set<Row> requested) throws CommandException {
-    Map<Row, Load> loads = ApplicationRows.loads();
-    Load load = requested.size() == 1 ? loads.get(requested.iterator().next()) : null;
-    if (load == null) {
-      throw CommandException.badUsage(
-          "--only: two builds are compared under one of "
-              + loads.keySet().stream().map(Row::id).collect(Collectors.joining(", ")));
-    }
-    return load;
-  }
-
-  private static String heading(String typed, String date) {
-    return "`" + typed + "`, " + date + "\n\n" + Machine.here().described() + "\n\n";
   }
 
   static Set<Row> rows(String got) throws CommandException {
@@ -398,15 +226,6 @@ final class BenchCommand extends LoadCommand {
     return rows;
   }
 
-  /** The source tree whose {@code bench/target} contains our jar. */
-  private static Path sources() {
-    return jar().resolve("../../..").normalize();
-  }
-
-  private static Path jar() {
-    return Path.of(System.getProperty("java.class.path")).toAbsolutePath();
-  }
-
   /** Runs first, so that no time is spent on results that cannot be written. */
   private static void createDirectory(Path directory) throws CommandException {
     try {
@@ -417,11 +236,4 @@ final class BenchCommand extends LoadCommand {
     }
   }
 
-  static void write(Path file, String text) throws CommandException {
-    try {
-      SavedFile.write(file, text.getBytes(StandardCharsets.UTF_8));
-    } catch (IOException failed) {
-      throw CommandException.failed("cannot write " + file + ": " + failed);
-    }
-  }
 }

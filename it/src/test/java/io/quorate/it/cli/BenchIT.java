@@ -100,19 +100,12 @@ final class BenchIT {
   @Tag("soak")
   void comparisonOfBuildsLoadsBothAndReportsEachRound() throws Exception {
     Path out = directory.resolve("out");
-    Path log = directory.resolve("log");
 
-    Process bench =
-        JarRun.start(
-            Jars.BENCH,
-            Redirect.to(log.toFile()),
-            "--against=" + Jars.SERVER,
+    runToSuccess("--against=" + Jars.SERVER,
             "--rounds=2",
             "--quick",
             "--out=" + out);
-    bench.waitFor(15, TimeUnit.MINUTES);
 
-    assertThat(bench.destroyForcibly().waitFor()).as(Files.readString(log)).isZero();
     JsonNode report = new ObjectMapper().readTree(out.resolve("builds.json").toFile());
     assertThat(report.path("rounds").findValues("per_second"))
         .hasSize(8)
@@ -125,19 +118,12 @@ final class BenchIT {
   @Tag("soak")
   void comparisonOfQueuesTimesBothClientsOfBothBuildsOnSlowDisks() throws Exception {
     Path out = directory.resolve("out");
-    Path log = directory.resolve("log");
 
-    Process bench =
-        JarRun.start(
-            Jars.BENCH,
-            Redirect.to(log.toFile()),
-            "--queues",
+    runToSuccess("--queues",
             "--against=" + Jars.SERVER.resolve("../../..").normalize(),
             "--only=slow-fsync",
             "--out=" + out);
-    bench.waitFor(10, TimeUnit.MINUTES);
 
-    assertThat(bench.destroyForcibly().waitFor()).as(Files.readString(log)).isZero();
     JsonNode cells = new ObjectMapper().readTree(out.resolve("queues.json").toFile()).path("cells");
     assertThat(cells.findValuesAsText("client")).contains("Java", "Python", "HTTP");
     for (JsonNode cell : cells) {
@@ -149,6 +135,13 @@ final class BenchIT {
               calls ->
                   assertThat(calls).isNotEmpty().allMatch(call -> call.asDouble() > minMillis));
     }
+  }
+
+  private void runToSuccess(String... arguments) throws IOException, InterruptedException {
+    Path log = directory.resolve("log");
+    Process bench = JarRun.start(Jars.BENCH, Redirect.to(log.toFile()), arguments);
+    bench.waitFor(15, TimeUnit.MINUTES);
+    assertThat(bench.destroyForcibly().waitFor()).as(Files.readString(log)).isZero();
   }
 
   private static void tool(Path file, String script) throws IOException {
