@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the allowed dependencies between the packages of a node, and of the tools in server.jar. */
+/**
+ * Checks the allowed dependencies between the packages of a node, and of the tools in server.jar.
+ */
 final class ArchitectureTest {
 
   private static final JavaClasses SERVER =

@@ -146,14 +146,13 @@ final class BenchCommand extends LoadCommand {
         quick ? Plan.quick(roundCount) : Plan.full(roundCount),
         modes -> {
           if (builds) {
-            return modes.builds(only == null ? Set.of(Row.YCSB_A) : requested, against, againstOptions);
+            return modes.builds(
+                only == null ? Set.of(Row.YCSB_A) : requested, against, againstOptions);
           }
           if (overload) {
             return modes.overload(scenarios);
           }
-          return scaling
-              ? modes.curves()
-              : modes.table(requested);
+          return scaling ? modes.curves() : modes.table(requested);
         });
   }
 
@@ -171,8 +170,7 @@ final class BenchCommand extends LoadCommand {
     return run(
         terminal,
         Plan.full(roundCount(QueueComparison.DEFAULT_ROUNDS)),
-        modes ->
-            modes.queues(other, conditions));
+        modes -> modes.queues(other, conditions));
   }
 
   private int roundCount(int byDefault) throws CommandException {
@@ -235,5 +233,4 @@ final class BenchCommand extends LoadCommand {
           "--out: cannot create the directory " + directory + ": " + failed);
     }
   }
-
 }

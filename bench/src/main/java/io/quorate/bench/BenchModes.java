@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 record BenchModes(Bench bench, Path directory, String date, String typed) {
 
-  int table(Set<Row> requested)
-      throws CommandException {
+  int table(Set<Row> requested) throws CommandException {
     Map<String, String> tools = Versions.of(bench);
     String commit = Versions.commit(bench, sources());
     if (!Versions.isCleanCommit(commit)) {
@@ -78,8 +77,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     return stopped || results.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
-  int curves()
-      throws CommandException {
+  int curves() throws CommandException {
     List<ScalingCurve> measured = new Scaling(bench).measure();
     String markdown = heading() + ScalingReport.markdown(measured);
     write(directory.resolve("scaling.json"), ScalingReport.json(measured));
@@ -92,8 +90,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     return bench.context().stop().isRequested() || broken ? ExitStatus.FAILED : 0;
   }
 
-  int overload(Set<Scenario> scenarios)
-      throws CommandException {
+  int overload(Set<Scenario> scenarios) throws CommandException {
     requireRealDisk();
     String etcd = Objects.requireNonNull(Versions.of(bench).get(Tool.ETCD.command()));
     String commit = Versions.commit(bench, sources());
@@ -123,7 +120,9 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     bench.context().out().println();
     bench.context().out().print(markdown);
     bench.context().out().println("written to " + directory.resolve("overload.{json,md,svg,png}"));
-    return bench.context().stop().isRequested() || !run.problems().isEmpty() ? ExitStatus.FAILED : 0;
+    return bench.context().stop().isRequested() || !run.problems().isEmpty()
+        ? ExitStatus.FAILED
+        : 0;
   }
 
   private void requireRealDisk() throws CommandException {
@@ -152,9 +151,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     return 0;
   }
 
-  int queues(Path otherRoot,
-      Set<Condition> conditions)
-      throws CommandException {
+  int queues(Path otherRoot, Set<Condition> conditions) throws CommandException {
     Checkout other = Checkout.of(otherRoot, bench.scratch());
     Checkout own = Checkout.of(sources(), bench.scratch());
     requireRealDisk();

@@ -16,10 +16,7 @@ final class ArchitectureTest {
   private static final JavaClasses PRODUCTION =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages(
-              "io.quorate.bench",
-              "io.quorate.loadgen",
-              "io.quorate.command.process");
+          .importPackages("io.quorate.bench", "io.quorate.loadgen", "io.quorate.command.process");
 
   /** The packages of each module, from the top down. */
   private static final List<List<String>> LAYERS =

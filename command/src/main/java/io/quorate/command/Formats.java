@@ -78,7 +78,8 @@ public final class Formats {
   }
 
   /** Writes the fields of an entry, named as in the HTTP API. */
-  public static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue) throws IOException {
+  public static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue)
+      throws IOException {
     json.writeStringField("key", entry.key());
     if (withValue) {
       writeValue(json, entry.value());

@@ -48,7 +48,8 @@ final class ProgressLineTest {
   }
 
   private ProgressLine progress(boolean live) {
-    return new ProgressLine(new PrintStream(out, true, StandardCharsets.UTF_8), live, 80, System::nanoTime);
+    return new ProgressLine(
+        new PrintStream(out, true, StandardCharsets.UTF_8), live, 80, System::nanoTime);
   }
 
   private String printed() {

@@ -33,7 +33,8 @@ public record CallGroup(String name, boolean pipelined) {
     boolean small = bodyBytes <= MAX_PIPELINED_BYTES;
     return small && !conditional && quorum.equals(Quorum.DEFAULT)
         ? WRITES
-        : new CallGroup((conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
+        : new CallGroup(
+            (conditional ? "conditional writes with w=" : "writes with w=") + quorum, small);
   }
 
   /** The same calls, on connections where they keep no short attempt from its response. */

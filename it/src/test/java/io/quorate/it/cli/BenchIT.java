@@ -101,10 +101,7 @@ final class BenchIT {
   void comparisonOfBuildsLoadsBothAndReportsEachRound() throws Exception {
     Path out = directory.resolve("out");
 
-    runToSuccess("--against=" + Jars.SERVER,
-            "--rounds=2",
-            "--quick",
-            "--out=" + out);
+    runToSuccess("--against=" + Jars.SERVER, "--rounds=2", "--quick", "--out=" + out);
 
     JsonNode report = new ObjectMapper().readTree(out.resolve("builds.json").toFile());
     assertThat(report.path("rounds").findValues("per_second"))
@@ -119,10 +116,11 @@ final class BenchIT {
   void comparisonOfQueuesTimesBothClientsOfBothBuildsOnSlowDisks() throws Exception {
     Path out = directory.resolve("out");
 
-    runToSuccess("--queues",
-            "--against=" + Jars.SERVER.resolve("../../..").normalize(),
-            "--only=slow-fsync",
-            "--out=" + out);
+    runToSuccess(
+        "--queues",
+        "--against=" + Jars.SERVER.resolve("../../..").normalize(),
+        "--only=slow-fsync",
+        "--out=" + out);
 
     JsonNode cells = new ObjectMapper().readTree(out.resolve("queues.json").toFile()).path("cells");
     assertThat(cells.findValuesAsText("client")).contains("Java", "Python", "HTTP");

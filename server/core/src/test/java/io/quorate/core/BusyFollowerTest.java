@@ -150,11 +150,7 @@ final class BusyFollowerTest {
       append(5, 1);
       assertThat(replies)
           .containsExactly(
-              "1 SEND_AGAIN",
-              "2 SEND_AGAIN",
-              "3 SEND_AGAIN",
-              "4 SEND_AGAIN",
-              "5 SEND_AGAIN");
+              "1 SEND_AGAIN", "2 SEND_AGAIN", "3 SEND_AGAIN", "4 SEND_AGAIN", "5 SEND_AGAIN");
     }
   }
 

@@ -120,9 +120,7 @@ final class ElectionEvents {
 
   /** A tally counts only voters with data, which a new cluster does not have. */
   private static boolean isNewCluster(ElectionHandle election) {
-    return election.isWon()
-        && !election.votes().isEnough()
-        && !election.isWithoutQuorum();
+    return election.isWon() && !election.votes().isEnough() && !election.isWithoutQuorum();
   }
 
   private static Event withVotes(EventKind kind, String text, ElectionHandle election) {

@@ -507,9 +507,7 @@ public final class NodeDriver {
         failover.isAutomatic(),
         spareNodes,
         tolerance,
-        core.role() instanceof CandidateRole candidate
-            ? candidate.handle().preVoteStatus()
-            : null,
+        core.role() instanceof CandidateRole candidate ? candidate.handle().preVoteStatus() : null,
         clusterId(),
         slots.limit() > 0);
   }

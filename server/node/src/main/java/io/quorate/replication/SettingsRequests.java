@@ -22,7 +22,8 @@ final class SettingsRequests {
   private final List<FollowerLink> links;
   private volatile Settings settings;
 
-  SettingsRequests(NodeDriver driver, LeaderHandle leader, List<FollowerLink> links, Settings settings) {
+  SettingsRequests(
+      NodeDriver driver, LeaderHandle leader, List<FollowerLink> links, Settings settings) {
     this.driver = driver;
     this.leader = leader;
     this.links = links;

@@ -319,9 +319,7 @@ public final class Election implements ElectionHandle {
    */
   private void giveUpWhenStuck(long nowNanos) {
     boolean retriesSoon =
-        settings.cause() == ElectionCause.TIMEOUT
-            && stage == Stage.VOTING
-            && !awaitsOwnVote;
+        settings.cause() == ElectionCause.TIMEOUT && stage == Stage.VOTING && !awaitsOwnVote;
     long timeoutNanos =
         retriesSoon ? limits.linkTimeoutNanos() + 2 * maxRoundTripNanos() : stuckTimeoutNanos();
     boolean active = stage == Stage.PRE_VOTE || stage == Stage.VOTING || stage == Stage.PULLING;

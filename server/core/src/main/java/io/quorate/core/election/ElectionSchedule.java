@@ -116,7 +116,8 @@ public final class ElectionSchedule {
     if (cause == ElectionCause.ADDRESS_CHANGE) {
       nextAddressChangeNanos = nowNanos + ADDRESS_CHANGE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
     }
-    seeksReelection = (cause == ElectionCause.REELECTION || seeksReelection) && !election.isReplaced();
+    seeksReelection =
+        (cause == ElectionCause.REELECTION || seeksReelection) && !election.isReplaced();
     long pauseNanos = cause.isUrgent() ? limits.heartbeatNanos() : limits.linkTimeoutNanos();
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
     long jitterNanos = cause == ElectionCause.REELECTION ? election.jitter(pauseNanos) : 0;

@@ -133,9 +133,7 @@ final class Electorate {
     Membership stored = state.membership();
     // A membership change has adapted the default quorum to the new number of nodes.
     Membership own =
-        stored == null || settings.cause() == ElectionCause.MEMBERSHIP_CHANGE
-            ? members
-            : stored;
+        stored == null || settings.cause() == ElectionCause.MEMBERSHIP_CHANGE ? members : stored;
     return new StoredSettings(
             own.settings(), state.policy(), state.epochState().leadership().epoch())
         .orNewer(reportedSettings)

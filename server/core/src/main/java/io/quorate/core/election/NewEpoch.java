@@ -75,15 +75,12 @@ final class NewEpoch {
   }
 
   private Membership nextMembership() {
-    if (settings.cause() == ElectionCause.MEMBERSHIP_CHANGE
-        || electorate.membersEpoch() > 0) {
+    if (settings.cause() == ElectionCause.MEMBERSHIP_CHANGE || electorate.membersEpoch() > 0) {
       // A forced election settles the change, because the outgoing voters may be gone for good.
       return (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch());
     }
     Membership stored = state.membership();
-    return stored == null || settings.cause() == ElectionCause.ADDRESS_CHANGE
-        ? members
-        : stored;
+    return stored == null || settings.cause() == ElectionCause.ADDRESS_CHANGE ? members : stored;
   }
 
   /** The newest policy among the voters, issued again in the new epoch. */

@@ -123,7 +123,8 @@ final class BackPressure {
     if (suffice(able, request)) {
       return false;
     }
-    able |= pace.withCapacityMask(request.sizeBytes()) | pace.withShareLeftMask(shareOf(writeClass));
+    able |=
+        pace.withCapacityMask(request.sizeBytes()) | pace.withShareLeftMask(shareOf(writeClass));
     long timeoutNanos = request.deadlineNanos() - nowNanos;
     return !suffice(able, request)
         && suffice(followers.worthWaitingForMask(timeoutNanos, nowNanos), request);
@@ -163,7 +164,9 @@ final class BackPressure {
   private ClassState stateOf(WriteClass writeClass) {
     ClassState state = classes.get(writeClass);
     if (state == null) {
-      state = new ClassState(new Allowance(pace.allowanceBytes()), new ClassLatency(2 * linkTimeoutNanos));
+      state =
+          new ClassState(
+              new Allowance(pace.allowanceBytes()), new ClassLatency(2 * linkTimeoutNanos));
       classes.put(writeClass, state);
     }
     return state;

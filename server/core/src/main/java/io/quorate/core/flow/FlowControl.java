@@ -115,7 +115,8 @@ public final class FlowControl<W> implements FlowHandle, LeaderObserver {
   /** Whether the request has a smaller quorum than the default, and would have to wait. */
   public boolean holdsSmallerQuorum(WriteRequest request, long nowNanos) {
     WriteClass writeClass = pressure().classOf(request);
-    return writeClass.hasSmallerQuorum() && isHeldBack(request, writeClass, !isTurnTaken(nowNanos), nowNanos);
+    return writeClass.hasSmallerQuorum()
+        && isHeldBack(request, writeClass, !isTurnTaken(nowNanos), nowNanos);
   }
 
   /**
@@ -127,7 +128,8 @@ public final class FlowControl<W> implements FlowHandle, LeaderObserver {
       return false;
     }
     WriteClass writeClass = pressure().classOf(request);
-    return writeClass.takesTurns() && isHeldBack(request, writeClass, /* hasTurn= */ true, nowNanos);
+    return writeClass.takesTurns()
+        && isHeldBack(request, writeClass, /* hasTurn= */ true, nowNanos);
   }
 
   /** Whether a class waits for the links' spare capacity, and not only for further followers. */
@@ -158,10 +160,12 @@ public final class FlowControl<W> implements FlowHandle, LeaderObserver {
   }
 
   private boolean awaitsOwnQuorum(WriteRequest request, WriteClass writeClass, long nowNanos) {
-    return pressure().holdsForOwnQuorum(request, writeClass, nowNanos) && !pressure().isRetry(request);
+    return pressure().holdsForOwnQuorum(request, writeClass, nowNanos)
+        && !pressure().isRetry(request);
   }
 
-  private boolean isHeldBack(WriteRequest request, WriteClass writeClass, boolean hasTurn, long nowNanos) {
+  private boolean isHeldBack(
+      WriteRequest request, WriteClass writeClass, boolean hasTurn, long nowNanos) {
     return pressure().holds(request, writeClass, hasTurn, nowNanos) && !pressure().isRetry(request);
   }
 
@@ -228,7 +232,8 @@ public final class FlowControl<W> implements FlowHandle, LeaderObserver {
       if (!accepting) {
         return first;
       }
-      // A class that waits only for further followers keeps no turn, or it would hold up the others.
+      // A class that waits only for further followers keeps no turn, or it would hold up the
+      // others.
       if (isHeldBack(first.request, currentClass(first), hasTurn, nowNanos)) {
         hasTurn = false;
       } else if (!awaitsOwnQuorum(first.request, currentClass(first), nowNanos)) {

@@ -32,7 +32,10 @@ final class Shedding {
     // The latency may date from an earlier load, unless the write has spent its time in this one.
     boolean tooLate = leftNanos < Math.min(neededNanos, nowNanos - write.throttledNanos);
     boolean sheds =
-        tooLate && !write.writeClass.isForLocks() && spareNanos >= 0 && !pressure.isRetry(write.request);
+        tooLate
+            && !write.writeClass.isForLocks()
+            && spareNanos >= 0
+            && !pressure.isRetry(write.request);
     if (sheds) {
       sheddingUntilNanos = nowNanos + linkTimeoutNanos;
     }

@@ -144,7 +144,10 @@ public final class MinimumQuorum implements MinimumHandle {
     return fixed == QuorumChange.AUTOMATIC ? !isFixed : isFixed && issued() == fixed;
   }
 
-  /** Changes the minimum to this one, or to {@link #QuorumChange.AUTOMATIC}. All nodes must support policies. */
+  /**
+   * Changes the minimum to this one, or to {@link #QuorumChange.AUTOMATIC}. All nodes must support
+   * policies.
+   */
   public void choose(int minimum, long nowNanos) {
     if (!state.policy().isSet()) {
       issue(issued(), Mode.FIXED, nowNanos);
@@ -214,7 +217,10 @@ public final class MinimumQuorum implements MinimumHandle {
     }
     target = automaticMinimum();
     int wanted = wantedMinimum(nowNanos);
-    Mode mode = fixed != QuorumChange.AUTOMATIC ? Mode.FIXED : wanted < target ? Mode.LOWERED : Mode.AUTOMATIC;
+    Mode mode =
+        fixed != QuorumChange.AUTOMATIC
+            ? Mode.FIXED
+            : wanted < target ? Mode.LOWERED : Mode.AUTOMATIC;
     if (wanted <= policy.minimum() || isReadyToRaise(wanted, nowNanos)) {
       raise = null;
       if (wanted != policy.minimum() || mode != policy.mode()) {

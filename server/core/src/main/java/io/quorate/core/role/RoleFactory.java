@@ -78,11 +78,7 @@ public final class RoleFactory {
    * @param members the membership that holds the election, and that the winner leads
    */
   Election election(
-      ElectionCause cause,
-      boolean force,
-      Leadership resigned,
-      Membership members,
-      long nowNanos) {
+      ElectionCause cause, boolean force, Leadership resigned, Membership members, long nowNanos) {
     state.clusterIdentity().beginElection();
     outbox.open(members.others());
     Election election =

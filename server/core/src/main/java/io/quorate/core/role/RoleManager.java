@@ -161,7 +161,10 @@ public final class RoleManager {
     if ((schedule.seeksReelection() && isVoter())
         || electionTimedOut(nowNanos)
         || (mayRunUnattended() && monitor.tryEarlyPreVote())) {
-      startElection(schedule.seeksReelection() ? ElectionCause.REELECTION : ElectionCause.TIMEOUT, false, nowNanos);
+      startElection(
+          schedule.seeksReelection() ? ElectionCause.REELECTION : ElectionCause.TIMEOUT,
+          false,
+          nowNanos);
     } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
@@ -243,7 +246,8 @@ public final class RoleManager {
     }
   }
 
-  private void startElection(ElectionCause cause, boolean force, Membership members, long nowNanos) {
+  private void startElection(
+      ElectionCause cause, boolean force, Membership members, long nowNanos) {
     Election election = factory.election(cause, force, schedule.resigned(), members, nowNanos);
     election.overrideSettings(override);
     election.disregardVotesFor(schedule.abandoned());
@@ -467,7 +471,9 @@ public final class RoleManager {
   private boolean isOnlyProbing() {
     return role instanceof CandidateRole candidate
         && (candidate.election().isProbingTakeover()
-            || (isElectionFor(ElectionCause.TIMEOUT) && candidate.election().isPreVote() && !leaderLost));
+            || (isElectionFor(ElectionCause.TIMEOUT)
+                && candidate.election().isPreVote()
+                && !leaderLost));
   }
 
   /** A candidate that has this node's vote has made contact, and gets time to win. */
@@ -599,7 +605,9 @@ public final class RoleManager {
    */
   public boolean wantsToLead() {
     return role.isLeader()
-        || (role.isCandidate() && !isElectionFor(ElectionCause.PROMOTION_OR_TRANSFER) && !isOnlyProbing())
+        || (role.isCandidate()
+            && !isElectionFor(ElectionCause.PROMOTION_OR_TRANSFER)
+            && !isOnlyProbing())
         || schedule.seeksReelection();
   }
 

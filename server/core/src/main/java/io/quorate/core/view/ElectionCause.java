@@ -16,8 +16,8 @@ public enum ElectionCause {
    */
   TAKEOVER,
   /**
-   * The configured addresses differ from the stored ones. Every node must vote from its new
-   * address with its data intact, which proves that the nodes moved and were not replaced.
+   * The configured addresses differ from the stored ones. Every node must vote from its new address
+   * with its data intact, which proves that the nodes moved and were not replaced.
    */
   ADDRESS_CHANGE;
 

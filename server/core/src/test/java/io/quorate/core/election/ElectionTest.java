@@ -308,8 +308,7 @@ final class ElectionTest {
 
   @Test
   void onlyDefeatsThatUseUpAnEpochDelayTheNextElection() {
-    assertThat(isDueAHeartbeatAfterManyDefeats(election(ElectionCause.TIMEOUT, false)))
-        .isTrue();
+    assertThat(isDueAHeartbeatAfterManyDefeats(election(ElectionCause.TIMEOUT, false))).isTrue();
     assertThat(isDueAHeartbeatAfterManyDefeats(voting(ElectionCause.TIMEOUT))).isFalse();
   }
 

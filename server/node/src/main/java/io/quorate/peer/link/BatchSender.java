@@ -112,7 +112,9 @@ public final class BatchSender implements SenderPriority.Sender {
   /** When the latest batch was handed to the connection. */
   private long latestBatchNanos;
 
-  /** Version of the newest write handed to this sender; 0 if there was none since the last reset. */
+  /**
+   * Version of the newest write handed to this sender; 0 if there was none since the last reset.
+   */
   private long newestVersion;
 
   /** Whether a task is scheduled to send the batch that is held back or paced. */

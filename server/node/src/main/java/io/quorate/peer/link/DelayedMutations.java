@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes to one follower whose injected delay is not over. Each moves to its sender's queue when
- * it is due, never earlier. The timer fires a little earlier, by a {@link TimerLead}, so that the
- * loop is awake by then. Owned by the leader's loop.
+ * The writes to one follower whose injected delay is not over. Each moves to its sender's queue
+ * when it is due, never earlier. The timer fires a little earlier, by a {@link TimerLead}, so that
+ * the loop is awake by then. Owned by the leader's loop.
  */
 final class DelayedMutations {
 

@@ -43,7 +43,9 @@ public final class FlushScheduler {
     return loop;
   }
 
-  /** The write, due now. All senders get the same list, one after the other, and share the result. */
+  /**
+   * The write, due now. All senders get the same list, one after the other, and share the result.
+   */
   @SuppressWarnings("ReferenceEquality") // an equal list from another call is a different write
   Due dueNow(List<Mutation> write) {
     if (latest.write() != write) {
@@ -83,7 +85,8 @@ public final class FlushScheduler {
   }
 
   /**
-   * Lets the sender send in the next turn, when the loop has handled what clients have sent by then.
+   * Lets the sender send in the next turn, when the loop has handled what clients have sent by
+   * then.
    */
   void nextTurn(BatchSender sender) {
     ready.add(sender);

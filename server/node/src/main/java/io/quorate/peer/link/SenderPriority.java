@@ -55,8 +55,8 @@ public final class SenderPriority {
   }
 
   /**
-   * Whether the newest write must go out on this sender at once. Senders before it count only if they
-   * were handed that write, too: a follower that is behind confirms nothing new for a while.
+   * Whether the newest write must go out on this sender at once. Senders before it count only if
+   * they were handed that write, too: a follower that is behind confirms nothing new for a while.
    *
    * @param quorum how many followers have to acknowledge the write
    */
@@ -71,8 +71,8 @@ public final class SenderPriority {
   }
 
   /**
-   * Records the response to a batch. The sender swaps positions with the first sender that still awaits
-   * the response to an earlier batch.
+   * Records the response to a batch. The sender swaps positions with the first sender that still
+   * awaits the response to an earlier batch.
    *
    * @param sentNanos when the batch was sent
    */

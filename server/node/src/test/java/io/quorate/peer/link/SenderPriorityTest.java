@@ -38,7 +38,9 @@ final class SenderPriorityTest {
   }
 
   private List<Sender> needed(int quorum) {
-    return Stream.of(first, second, third).filter(sender -> priority.isNeeded(sender, quorum)).toList();
+    return Stream.of(first, second, third)
+        .filter(sender -> priority.isNeeded(sender, quorum))
+        .toList();
   }
 
   @Test

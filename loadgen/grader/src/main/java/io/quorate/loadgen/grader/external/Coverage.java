@@ -58,7 +58,7 @@ record Coverage(TargetFile file) {
     return lines;
   }
 
-  List<String> notes(RunningStore store, long unconfirmedWrites, @Nullable String firstFailure) {
+  List<String> notes(RunningStore store, int unconfirmedWrites, @Nullable String firstFailure) {
     List<String> notes = new ArrayList<>(file.notes);
     List<NodeUrl> reachable = store.followers().stream().map(StoreNode::url).toList();
     int followers = file.topology().followers();
