@@ -93,7 +93,9 @@ export class Pool implements Owner {
 
   /** Fills one connection before the next, so that many requests share each system call. */
   #pipeline(group: string, time: number): Connection {
-    const ready = this.#pipelines.find((each) => each.group === group && each.load < MAX_DEPTH && !each.isStalled(time));
+    const ready = this.#pipelines.find(
+      (each) => each.group === group && each.load < MAX_DEPTH && !each.isStalled(time),
+    );
     if (ready) {
       return ready;
     }
