@@ -44,7 +44,7 @@ public final class MinimumQuorum implements MinimumHandle {
   private final Followers followers;
   private final LeaderSettings settings;
 
-  /** The minimum that an operator chose, or {@link #QuorumChange.AUTOMATIC}. */
+  /** The minimum that an operator chose, or {@link QuorumChange#AUTOMATIC}. */
   private int fixed;
 
   /** The automatic minimum while no write requests less. */
@@ -102,7 +102,7 @@ public final class MinimumQuorum implements MinimumHandle {
     return raise == null ? ceiling : Math.max(ceiling, raise.minimum());
   }
 
-  /** The minimum that an operator chose, or {@link #QuorumChange.AUTOMATIC}. */
+  /** The minimum that an operator chose, or {@link QuorumChange#AUTOMATIC}. */
   @Override
   public int fixed() {
     return fixed;
@@ -145,7 +145,7 @@ public final class MinimumQuorum implements MinimumHandle {
   }
 
   /**
-   * Changes the minimum to this one, or to {@link #QuorumChange.AUTOMATIC}. All nodes must support
+   * Changes the minimum to this one, or to {@link QuorumChange#AUTOMATIC}. All nodes must support
    * policies.
    */
   public void choose(int minimum, long nowNanos) {

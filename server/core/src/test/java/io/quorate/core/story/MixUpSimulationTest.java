@@ -79,7 +79,7 @@ final class MixUpSimulationTest {
               "a new node list takes effect although one of its nodes is missing",
               Invariant.REPAIRED,
               "ElectionSettings.java",
-              "cause == Cause.ADDRESS_CHANGE ? 0 :",
+              "cause == ElectionCause.ADDRESS_CHANGE ? 0 :",
               ""),
           Mutant.of(
               "a disk is used at the address of another node",

@@ -109,8 +109,8 @@ final class LeadershipMutants {
             "an election timeout starts a forced election",
             Invariant.LEADER_STABILITY,
             "RoleManager.java",
-            "Cause.TIMEOUT, false, nowNanos",
-            "Cause.TIMEOUT, true, nowNanos"),
+            "ElectionCause.TIMEOUT, false, nowNanos",
+            "ElectionCause.TIMEOUT, true, nowNanos"),
         Mutant.of(
             "a node continues its pre-vote after voting for another",
             Invariant.LEADER_STABILITY,
