@@ -31,27 +31,35 @@ public final class BlockWriter implements Closeable {
   /** All bytes before this offset are fsynced. */
   private long bytes;
 
-  private BlockWriter(Path path, FileHeader header, long bytes) throws IOException {
-    this.path = path;
+  private BlockWriter(FileIdentity identity, FileChannel out, FileHeader header, long bytes) {
+    this.path = identity.path();
+    this.identity = identity;
+    this.out = out;
     this.header = header;
     this.bytes = bytes;
-    this.identity = FileIdentity.of(path);
-    this.out = FileChannel.open(path, StandardOpenOption.WRITE);
   }
 
-  /** The file gets its name only once its header is fsynced. */
+  /**
+   * The file gets its name only once its header is fsynced. It is opened and identified before
+   * that, because another program may replace it as soon as it has the name.
+   */
   public static BlockWriter create(Path folder, FileHeader header) throws IOException {
     Path unfinished = folder.resolve(FileNames.UNFINISHED_WRITES);
     ByteBuffer encoded = header.encode();
     Files.deleteIfExists(unfinished);
-    try (FileChannel out =
-        OwnerOnly.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+    Path path = folder.resolve(FileNames.writes(header.number()));
+    FileChannel out =
+        OwnerOnly.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    try {
+      var identity = new FileIdentity(path, FileIdentity.of(unfinished).key());
       write(out, encoded, 0);
       SavedFile.fsync(out, unfinished, /* metadata= */ true);
+      SavedFile.rename(unfinished, path);
+      return new BlockWriter(identity, out, header, encoded.limit());
+    } catch (IOException failed) {
+      out.close();
+      throw failed;
     }
-    Path path = folder.resolve(FileNames.writes(header.number()));
-    SavedFile.rename(unfinished, path);
-    return new BlockWriter(path, header, encoded.limit());
   }
 
   /** Removes the torn block that a crash may have left, and fsyncs the others. */
