@@ -151,6 +151,21 @@ final class RoutingTest {
   }
 
   @Test
+  void routeToAFollowerIsUnknownUntilARefusedTokenIsReadAgain() throws Exception {
+    Credentials credentials = Credentials.NONE.withTokenSource(() -> "token");
+    try (Transport transport = new Transport(credentials)) {
+      Router router = new Router(transport, List.of(NodeUrl.parse(seed.url())));
+      router.follower(Duration.ofSeconds(10));
+      assertThat(router.knownFollower()).isNotNull();
+
+      credentials.expireToken();
+
+      // A refresh in the background may have read the token already.
+      assertThat(router.knownFollower() == null || !credentials.awaitsToken()).isTrue();
+    }
+  }
+
+  @Test
   void failureAndNewLeaderAreLoggedButNoRedirect() throws InterruptedException {
     BlockingQueue<String> messages = new LinkedBlockingQueue<>();
     Logger logger = Logger.getLogger("io.quorate.client");

@@ -197,7 +197,10 @@ public final class Router {
   /** As {@link #knownLeader}, for {@link #follower}. */
   public @Nullable Route knownFollower() {
     Route route = toFollower.get();
-    if (route == null || !isOld(route)) {
+    if (route == null || transport.credentials().awaitsToken()) {
+      return null;
+    }
+    if (!isOld(route)) {
       return route;
     }
     if (isTooOldForToken(route, System.nanoTime() - route.foundNanos())) {
