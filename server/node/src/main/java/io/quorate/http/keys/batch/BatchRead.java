@@ -33,11 +33,14 @@ record BatchRead(
   private void read(long cutoffMillis) {
     if (LeaderRead.requireServing(exchange, leader)) {
       long timeMillis = Math.min(cutoffMillis, leader.clusterMillis());
-      AsyncResponse.then(
+      // The loop reads all ready connections first, so thousands of batches can wait for the store.
+      AsyncResponse.afterWait(
           exchange,
-          leader
-              .readState(state -> ReadOnlyBatch.read(state, changes, timeMillis))
-              .thenApplyAsync(Function.identity(), exchange.loop()),
+          heapBytes(),
+          () ->
+              leader
+                  .readState(state -> ReadOnlyBatch.read(state, changes, timeMillis))
+                  .thenApplyAsync(Function.identity(), exchange.loop()),
           outcome -> respond(outcome, timeMillis));
     }
   }

@@ -10,6 +10,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.UnusedOptions;
+import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.write.LeaseParameter;
 import io.quorate.http.keys.write.WaitingRequest;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** POST of an atomic batch on the leader. */
 public final class BatchWrite implements Action {
+
+  private static final int SMALL_BODY_BYTES = 4 << 10;
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
@@ -43,6 +46,11 @@ public final class BatchWrite implements Action {
 
   @Override
   public void handle(Exchange exchange) {
+    if (exchange.body().length > SMALL_BODY_BYTES && !exchange.waits().admits(exchange)) {
+      // Parsing thousands of batches only to refuse them would hold up the heartbeats.
+      exchange.refuse(WaitBudget.full());
+      return;
+    }
     ValidationErrors errors = new ValidationErrors();
     WriteOptions options = parseHead(exchange, errors);
     List<Change> changes =
