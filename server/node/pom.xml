@@ -89,10 +89,16 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+        <excludes>
+          <exclude>**/*.md</exclude>
+        </excludes>
       </resource>
       <!-- java.options and openapi.yaml, which users read in the checkout. -->
       <resource>
         <directory>../src/main/resources</directory>
+        <excludes>
+          <exclude>**/*.md</exclude>
+        </excludes>
       </resource>
     </resources>
     <plugins>

@@ -33,6 +33,7 @@
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
+        <exclude>docs/site/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

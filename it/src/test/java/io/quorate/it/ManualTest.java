@@ -25,6 +25,23 @@ final class ManualTest {
   private static final Path ROOT = Path.of("..");
   private static final Path README = ROOT.resolve("README.md");
   private static final Path INDEX = ROOT.resolve("docs/README.md");
+
+  /** The site's generator, with its libraries and its output. Its build checks its own links. */
+  private static final Path SITE = ROOT.resolve("docs/site");
+
+  private static final List<String> PAGES_OUTSIDE_DOCS =
+      List.of(
+          "README.md",
+          "CHANGELOG.md",
+          "CONTRIBUTING.md",
+          "SECURITY.md",
+          "charts/README.md",
+          "docker/README.md",
+          "python/DESIGN.md",
+          "typescript/DESIGN.md",
+          "server/node/src/main/resources/io/quorate/http/page/README.md",
+          "server/src/main/resources/io/quorate/node/warm-up.md");
+
   private static final String SHELL_BLOCK = "(?s)```sh\n(.*?)\\s*```";
 
   /** A page as messages, comments and settings name it: by its path from the root. */
@@ -43,11 +60,9 @@ final class ManualTest {
 
   static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      Stream<Path> others =
-          Stream.of(
-                  "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "charts/README.md")
-              .map(ROOT::resolve);
-      return Stream.concat(others, docs.filter(file -> file.toString().endsWith(".md"))).toList();
+      Stream<Path> manual =
+          docs.filter(file -> file.toString().endsWith(".md") && !file.startsWith(SITE));
+      return Stream.concat(PAGES_OUTSIDE_DOCS.stream().map(ROOT::resolve), manual).toList();
     }
   }
 
