@@ -25,6 +25,7 @@ final class FirstStepsIT {
   private static final String CHOOSING = "docs/start/choosing.md";
 
   private static final String BUILD = "tar -xzf";
+  private static final String CLUSTER = "quorate cluster &";
   private static final String SWEEP = "--lab-experiment";
   private static final String NODE = "quorate node";
   private static final String ONE_NODE = "--followers 0";
@@ -36,8 +37,9 @@ final class FirstStepsIT {
   }
 
   @Test
-  @Runs(page = INSTALL, blocks = BUILD)
-  @Runs(page = README, blocks = BUILD)
+  @Runs(
+      page = INSTALL,
+      blocks = {BUILD, CLUSTER})
   void installedClusterOutlivesItsLeader() throws IOException {
     Terminal terminal = workstation.withCluster(terminalInClone(), 6);
     assertThat(terminal.run(ShellBlock.of(INSTALL, BUILD)))
@@ -46,7 +48,7 @@ final class FirstStepsIT {
     // As in the workstation, no training of a class cache may outlive the test.
     terminal.type("touch ~/quorate-" + Jars.VERSION + "/lib/quorate.jar.cache");
     terminal.type("export XDG_CACHE_HOME=/dev/null");
-    StringBuilder screen = new StringBuilder(terminal.run(ShellBlock.of(README, BUILD)));
+    StringBuilder screen = new StringBuilder(terminal.run(ShellBlock.of(INSTALL, CLUSTER)));
     assertThat(screen).containsPattern("(?m)^hello");
 
     // The cluster prints its summary from the background.
