@@ -185,11 +185,11 @@ final class FollowerPipelineTest {
     TestNode node = slow.node;
     node.persisted = new CompletableFuture<>();
     Wire link = new Wire(slow);
-    link.send(Wire.request("POST", "/v1/replication/append", "x".repeat(300 << 10)).repeat(4));
-    assertThat(node.replications).isEqualTo(2);
+    link.send(Wire.request("POST", "/v1/replication/append", "x".repeat(600 << 10)).repeat(6));
+    assertThat(node.replications).isEqualTo(4);
 
     node.persisted.complete(null);
     link.runTasks();
-    assertThat(link.responses()).hasSize(4);
+    assertThat(link.responses()).hasSize(6);
   }
 }

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionActivity {
 
-  /** Pipelined replication is read no further ahead of the disk than this, and one request. */
-  private static final int MAX_UNPERSISTED_BYTES = 512 << 10;
+  /**
+   * Pipelined replication is read no further ahead of the disk than this, and one request. A burst
+   * that flow control admits at once fits, and so shares an fsync.
+   */
+  private static final int MAX_UNPERSISTED_BYTES = 2 << 20;
 
   /** Bytes of a peer's requests whose replies wait for the disk. Any thread may write. */
   private final AtomicInteger unpersistedBytes = new AtomicInteger();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * near link, only one batch is in flight. The next one fills meanwhile, and then for up to a few
  * turns of the loop, as long as each turn still adds writes. Under load, batches for followers that
  * no write waits for are held back until they are larger; see {@link SenderPriority}.
+ *
+ * <p>A full batch gains nothing by waiting for a reply. It leaves at once, and so do the writes
+ * that follow it until its reply, so that a burst shares the follower's next fsync.
  */
 public final class BatchSender implements SenderPriority.Sender {
 
@@ -92,6 +95,9 @@ public final class BatchSender implements SenderPriority.Sender {
   private @Nullable ProcessIdentity process;
   private int batchesInFlight;
 
+  /** The batches in flight that left while the due writes had filled a batch. */
+  private int overflowInFlight;
+
   /** Bytes of batches in flight that the socket has not taken yet. They occupy direct memory. */
   private long unwrittenBytes;
 
@@ -151,6 +157,7 @@ public final class BatchSender implements SenderPriority.Sender {
     due.clear();
     dueBytes = 0;
     batchesInFlight = 0;
+    overflowInFlight = 0;
     unwrittenBytes = 0;
     newestVersion = 0;
     priority.putLast(this);
@@ -220,7 +227,11 @@ public final class BatchSender implements SenderPriority.Sender {
    * Whether another batch may leave now. If it only has to keep its distance, schedules the flush.
    */
   private boolean isWindowOpen() {
-    long spacingNanos = window.spacingNanos(batchesInFlight);
+    boolean overflows = dueBytes >= BATCH_BYTES || overflowInFlight > 0;
+    long spacingNanos =
+        overflows && window.admitsOverflow(batchesInFlight)
+            ? 0
+            : window.spacingNanos(batchesInFlight);
     if (spacingNanos == SendWindow.FULL || unwrittenBytes >= BATCH_BYTES) {
       return false;
     }
@@ -297,7 +308,9 @@ public final class BatchSender implements SenderPriority.Sender {
     flushScheduler.onSent(sentVersion);
     Batch batch = spare == null ? new Batch() : spare;
     spare = null;
-    batch.begin(delayed, bytes);
+    boolean overflow = dueBytes >= BATCH_BYTES;
+    overflowInFlight += overflow ? 1 : 0;
+    batch.begin(delayed, bytes, overflow);
     transmitter.send(body, batch);
   }
 
@@ -353,13 +366,15 @@ public final class BatchSender implements SenderPriority.Sender {
     private List<Due> writes = List.of();
 
     private int bytes;
+    private boolean overflow;
     private long batchGeneration;
     private boolean sent;
     private boolean buffered;
     private long sentNanos;
 
-    void begin(List<Due> writes, int bytes) {
+    void begin(List<Due> writes, int bytes, boolean overflow) {
       this.bytes = bytes;
+      this.overflow = overflow;
       this.writes = writes;
       batchGeneration = generation;
       sent = false;
@@ -396,6 +411,7 @@ public final class BatchSender implements SenderPriority.Sender {
       if (batchGeneration == generation) {
         leaveBuffer();
         batchesInFlight--;
+        overflowInFlight -= overflow ? 1 : 0;
         scheduleFlush();
       }
       if (sent) {

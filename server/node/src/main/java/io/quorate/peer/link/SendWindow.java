@@ -16,6 +16,8 @@ public final class SendWindow {
   private static final long BATCH_INTERVAL_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
   private static final int MAX_UNPACED_BATCHES = 512;
 
+  private static final int MAX_OVERFLOW_BATCHES = 64;
+
   /** About how long a follower takes to receive a chunk at best. */
   private static final long CHUNK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -76,6 +78,14 @@ public final class SendWindow {
       return 0;
     }
     return batchesInFlight < 2 * unpaced ? roundTrip.nanos() / unpaced : FULL;
+  }
+
+  /**
+   * Whether writes that overflow one batch may leave without waiting for a reply. On a near link,
+   * each further batch would otherwise cost an fsync of its own.
+   */
+  boolean admitsOverflow(int batchesInFlight) {
+    return isNear() && !proxied && batchesInFlight < MAX_OVERFLOW_BATCHES;
   }
 
   int maxChunks() {

@@ -152,6 +152,39 @@ final class BatchSenderTest {
   }
 
   @Test
+  void burstThatOverflowsABatchWaitsForNoReply() {
+    sendOne(1).sent();
+    BatchSender.Progress full = sendFull(2);
+    full.sent();
+    sendOne(3).sent();
+    assertThat(sizes).containsExactly(1, 1, 1);
+
+    sent.get(0).onResponse(System.nanoTime());
+    full.onResponse(System.nanoTime());
+    append(4);
+    append(5);
+    runTurns(2);
+    assertThat(sizes).as("batches while the one behind the burst is in flight").hasSize(3);
+  }
+
+  @Test
+  void resetEndsAnOverflow() {
+    sendFull(1).sent();
+    sender.reset();
+    sendOne(2).sent();
+    sendOne(3);
+    assertThat(sizes).hasSize(2);
+  }
+
+  private BatchSender.Progress sendFull(long version) {
+    sender.append(
+        new ProcessIdentity(1, 1),
+        List.of(new Mutation(Key.of("k"), new byte[BatchSender.BATCH_BYTES], 1, version)));
+    channel.runPendingTasks();
+    return sent.get(sent.size() - 1);
+  }
+
+  @Test
   void distantLinkNeitherWaitsForAReplyNorHoldsBack() {
     network.add(ROUND_TRIP_NANOS);
     priority.recordUnconfirmed(3, System.nanoTime() + TimeUnit.HOURS.toNanos(1));

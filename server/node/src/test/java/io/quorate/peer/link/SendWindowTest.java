@@ -23,6 +23,14 @@ final class SendWindowTest {
   }
 
   @Test
+  void overflowIsBoundedAndNeedsADirectLink() {
+    assertThat(window.admitsOverflow(63)).isTrue();
+    assertThat(window.admitsOverflow(64)).isFalse();
+    window.setProxied(true);
+    assertThat(window.admitsOverflow(1)).isFalse();
+  }
+
+  @Test
   void injectedDelayOpensTheWindow() {
     delay.change(new Settings.Delay(1, 1));
     assertThat(window.spacingNanos(7)).isZero();
