@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The next segment keeps an eighth ahead of the records in the current one, and so takes an even
  * share of the disk's bandwidth. It keeps further ahead if appends are large, because it has to be
- * complete once the current one cannot take another. Beyond that, it grows in a fifth of the disk's
- * time. One thread.
+ * complete once the current one cannot take another. Beyond that, it grows only while no records
+ * arrive, in a fifth of the disk's time: each step would delay them by an fsync. One thread.
  */
 final class PreallocationPace {
   /** Each step has its own fsync, which smaller steps would not be worth. */
@@ -25,7 +25,9 @@ final class PreallocationPace {
   /** The zeros that are due for each byte of records. */
   private final double zerosPerByte;
 
-  private long lastStepEndNanos;
+  /** When zeros or records were last written. */
+  private long idleSinceNanos;
+
   private long pauseNanos;
 
   /**
@@ -52,13 +54,16 @@ final class PreallocationPace {
    * @param writtenBytes the records since the last call
    */
   long stepBytes(long dueBytes, long writtenBytes, long nowNanos) {
+    if (writtenBytes > 0) {
+      idleSinceNanos = nowNanos;
+    }
     return waitNanos(dueBytes, nowNanos) > 0
         ? 0
         : Math.max(MIN_STEP_BYTES, Math.min(dueBytes, 2 * writtenBytes));
   }
 
   void onStep(long startNanos, long endNanos) {
-    lastStepEndNanos = endNanos;
+    idleSinceNanos = endNanos;
     pauseNanos = Math.min(PAUSE_FACTOR * (endNanos - startNanos), MAX_PAUSE_NANOS);
   }
 
@@ -66,6 +71,6 @@ final class PreallocationPace {
   long waitNanos(long dueBytes, long nowNanos) {
     return dueBytes > 0 || pauseNanos == 0
         ? 0
-        : Math.max(0, pauseNanos - (nowNanos - lastStepEndNanos));
+        : Math.max(0, pauseNanos - (nowNanos - idleSinceNanos));
   }
 }

@@ -37,9 +37,19 @@ final class PreallocationPaceTest {
     assertThat(pace.stepBytes(0, 0, -20 * MILLI)).isEqualTo(MIN_STEP_BYTES);
     pace.onStep(-20 * MILLI, 0);
 
-    assertThat(pace.stepBytes(0, 100, 30 * MILLI)).isZero();
+    assertThat(pace.stepBytes(0, 0, 30 * MILLI)).isZero();
     assertThat(pace.waitNanos(0, 30 * MILLI)).isEqualTo(50 * MILLI);
-    assertThat(pace.stepBytes(0, 100, 80 * MILLI)).isEqualTo(MIN_STEP_BYTES);
+    assertThat(pace.stepBytes(0, 0, 80 * MILLI)).isEqualTo(MIN_STEP_BYTES);
+  }
+
+  @Test
+  void zerosThatAreNotDueWaitUntilRecordsPause() {
+    pace.onStep(-100 * MILLI, 0);
+
+    assertThat(pace.stepBytes(0, 100, 500 * MILLI)).isZero();
+    assertThat(pace.stepBytes(0, 100, 600 * MILLI)).isZero();
+    assertThat(pace.waitNanos(0, 600 * MILLI)).isEqualTo(200 * MILLI);
+    assertThat(pace.stepBytes(0, 0, 800 * MILLI)).isEqualTo(MIN_STEP_BYTES);
   }
 
   @Test
