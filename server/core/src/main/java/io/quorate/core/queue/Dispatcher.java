@@ -337,7 +337,9 @@ final class Dispatcher {
       awaitsFollowers = true;
       lines.stall(write);
     } else if (awaitsLinks(write, nowNanos)) {
-      awaitsLinks = awaitsLinks == null ? write : awaitsLinks;
+      if (awaitsLinks == null) {
+        awaitsLinks = write;
+      }
       lines.stall(write);
     } else {
       proposeUnlessExpired(write, leader, nowNanos);

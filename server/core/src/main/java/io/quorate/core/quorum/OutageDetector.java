@@ -111,7 +111,9 @@ public final class OutageDetector {
         log.endOutage(timeMillis);
       }
       if (persisted && replied) {
-        replicating = replicating == null || isReplicated(probe) ? probe : replicating;
+        if (replicating == null || isReplicated(probe)) {
+          replicating = probe;
+        }
         probe = newProbe(nowNanos);
       }
       if (replicating != null && isReplicated(replicating)) {

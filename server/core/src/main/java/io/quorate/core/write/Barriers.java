@@ -42,7 +42,9 @@ final class Barriers {
       barrier = Math.max(barrier, detachments.barrier(change));
       if (change.reads()) {
         Entry entry = state.store().newest(change.key());
-        reads = reads == null ? new ArrayList<>(changes.size()) : reads;
+        if (reads == null) {
+          reads = new ArrayList<>(changes.size());
+        }
         reads.add(
             new Reads.Read(change.key(), entry == null ? 0 : entry.version(), change.isQuery()));
         barrier = Math.max(barrier, afterReading(entry, write));

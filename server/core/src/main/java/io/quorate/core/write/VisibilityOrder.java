@@ -70,7 +70,9 @@ final class VisibilityOrder {
       Write previous = version < oldest.firstVersion() ? null : pending.covering(version);
       List<Long> followed = previous == null ? List.of() : listsUpTo(previous);
       if (!followed.isEmpty()) {
-        lists = lists == null ? new TreeSet<>() : lists;
+        if (lists == null) {
+          lists = new TreeSet<>();
+        }
         lists.addAll(followed);
       }
     }
