@@ -50,7 +50,6 @@ public final class Holders {
     /** Null while the slot is free. */
     @Nullable Client client;
 
-    int keyHash;
     long epoch;
     long version;
     long writtenNanos;
@@ -67,6 +66,9 @@ public final class Holders {
   /** Empty until the first write with a time to live. */
   private Slot[] slots = {};
 
+  /** The hash of each slot's key. It is kept apart, so that a search reads only one cache line. */
+  private int[] keyHashes = {};
+
   public Holders(long maxBytes) {
     this.sets = (int) Math.max(1, maxBytes / SLOT_BYTES / SLOTS_PER_SET);
   }
@@ -75,6 +77,7 @@ public final class Holders {
     if (slots.length == 0) {
       slots = new Slot[sets * SLOTS_PER_SET];
       Arrays.setAll(slots, index -> new Slot());
+      keyHashes = new int[slots.length];
     }
     int hash = hash(mutation.key());
     Slot before = slotOf(hash);
@@ -90,12 +93,13 @@ public final class Holders {
     }
     free(hash);
     int first = firstSlot(hash);
-    Slot slot =
+    int index =
         conditional
             ? freeOrOldest(first + UNCONDITIONAL_SLOTS, first + SLOTS_PER_SET)
             : freeOrOldest(first, first + UNCONDITIONAL_SLOTS);
+    keyHashes[index] = hash;
+    Slot slot = slots[index];
     slot.client = client;
-    slot.keyHash = hash;
     slot.epoch = mutation.epoch();
     slot.version = mutation.version();
     slot.writtenNanos = nowNanos;
@@ -151,21 +155,21 @@ public final class Holders {
   private @Nullable Slot slotOf(int hash) {
     int first = firstSlot(hash);
     for (int i = first; i < first + SLOTS_PER_SET; i++) {
-      if (slots[i].client != null && slots[i].keyHash == hash) {
+      if (keyHashes[i] == hash && slots[i].client != null) {
         return slots[i];
       }
     }
     return null;
   }
 
-  private Slot freeOrOldest(int from, int to) {
-    Slot oldest = slots[from];
+  private int freeOrOldest(int from, int to) {
+    int oldest = from;
     for (int i = from; i < to; i++) {
       if (slots[i].client == null) {
-        return slots[i];
+        return i;
       }
-      if (slots[i].writtenNanos - oldest.writtenNanos < 0) {
-        oldest = slots[i];
+      if (slots[i].writtenNanos - slots[oldest].writtenNanos < 0) {
+        oldest = i;
       }
     }
     return oldest;

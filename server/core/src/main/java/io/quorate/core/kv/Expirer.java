@@ -23,6 +23,9 @@ public final class Expirer {
     /** How many expired values the pending writes delete. */
     int pendingKeys();
 
+    /** Whether every connected follower lacks at most this many of the newest versions. */
+    boolean areFollowersWithin(int versions, long nowNanos);
+
     /**
      * Deletes the keys with one write.
      *
@@ -37,6 +40,18 @@ public final class Expirer {
    * never queue behind more.
    */
   private static final int MAX_PENDING = 1_000;
+
+  /**
+   * Between ticks, that limit is divided by this while clients write. A backlog then keeps the
+   * nodes busy without a pause, so every write of a client queues behind some deletes.
+   */
+  private static final int DIVISOR_BESIDE_CLIENTS = 4;
+
+  /** A follower that the deletes' quorum does not need may lack this many times their limit. */
+  private static final int LAG_FACTOR = 3;
+
+  /** For how long after a client's write more of them are expected. */
+  private static final long CLIENTS_ACTIVE_NANOS = 1_000_000_000;
 
   /** Scheduled deletes take at most one in this many of the writes that may wait. */
   private static final int WAITING_WRITES_PER_DELETE = 4;
@@ -56,6 +71,11 @@ public final class Expirer {
    * The search for inherited keys without a lease continues after this lease; null once it is done.
    */
   private @Nullable Key searchedThrough = Key.of("");
+
+  /** Whether the scheduled deletes last stopped at their limit, so that more may be due. */
+  private boolean stoppedAtLimit;
+
+  private long clientsActiveUntilNanos = Long.MIN_VALUE;
 
   public Expirer(
       Store store,
@@ -90,25 +110,53 @@ public final class Expirer {
    */
   public void deleteDue(long nowNanos) {
     deleteOrphans(nowNanos);
-    int maxKeys = Math.max(0, maxPending() - deletes.pendingKeys());
+    deleteScheduled(maxPending(), nowNanos);
+  }
+
+  /** A client's write has been appended. */
+  public void onClientWrite(long nowNanos) {
+    clientsActiveUntilNanos = nowNanos + CLIENTS_ACTIVE_NANOS;
+  }
+
+  /** Whether {@link #deleteMoreDue} may have anything to do. */
+  public boolean hasBacklog() {
+    return stoppedAtLimit;
+  }
+
+  /**
+   * Continues a backlog between ticks, once most of the earlier deletes are confirmed. No follower
+   * may be far behind, or deletes with a small quorum would fill a slow link.
+   */
+  public void deleteMoreDue(long nowNanos) {
+    int divisor = nowNanos < clientsActiveUntilNanos ? DIVISOR_BESIDE_CLIENTS : 1;
+    int limit = Math.max(1, maxPending() / divisor);
+    if (deletes.pendingKeys() <= limit / 2
+        && deletes.areFollowersWithin(LAG_FACTOR * limit, nowNanos)) {
+      deleteScheduled(limit, nowNanos);
+    }
+  }
+
+  private void deleteScheduled(int limit, long nowNanos) {
+    int maxKeys = Math.max(0, limit - deletes.pendingKeys());
     for (Key key : store.expiries().due(clock.millis(nowNanos), maxKeys)) {
-      if (deletes.pendingKeys() < maxPending()) {
+      if (deletes.pendingKeys() < limit) {
         deleteIfExpired(key, nowNanos);
       }
     }
-    deleteDueWithGrace(nowNanos);
+    deleteDueWithGrace(limit, nowNanos);
+    stoppedAtLimit = deletes.pendingKeys() >= limit;
   }
 
   /** Reschedules each value that an outage has extended, so that later calls do not visit it. */
-  private void deleteDueWithGrace(long nowNanos) {
+  private void deleteDueWithGrace(int limit, long nowNanos) {
     OutageHistory outages = store.outages();
     long timeMillis = clock.millis(nowNanos);
-    int maxKeys = Math.max(0, maxPending() - deletes.pendingKeys());
+    int maxKeys = Math.max(0, limit - deletes.pendingKeys());
     for (Key key : store.expiries().dueWithGrace(outages.writableMillis(), maxKeys)) {
       Entry value = store.newest(key);
       if (value != null && !outages.hasExpired(value, timeMillis)) {
         store.postponeExpiry(key, outages.expiryMillis(value, timeMillis));
-      } else if (deletes.pendingKeys() < maxPending()) {
+      } else if (deletes.pendingKeys() < limit) {
         deleteIfExpired(key, nowNanos);
       }
     }

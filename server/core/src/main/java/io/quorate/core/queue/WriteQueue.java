@@ -157,7 +157,20 @@ public final class WriteQueue {
     if (!queued.isEmpty()) {
       dispatcher.drain(nowNanos);
     }
+    continueExpiry(nowNanos);
     dispatcher.sendHeldWrites();
+  }
+
+  /** Between ticks, expired values get only the capacity that no client's write waits for. */
+  private void continueExpiry(long nowNanos) {
+    Leader leader = availability.openLeader();
+    if (leader != null
+        && leader.writes().expirer().hasBacklog()
+        && !queued.anyHeld()
+        && flow.isEmpty()
+        && !dispatcher.isLogBusy()) {
+      leader.writes().expirer().deleteMoreDue(nowNanos);
+    }
   }
 
   /** Runs the timers, and deletes expired values. */

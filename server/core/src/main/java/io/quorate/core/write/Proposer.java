@@ -15,6 +15,7 @@ import io.quorate.core.kv.WriteRequest;
 import io.quorate.core.quorum.DefaultQuorum;
 import io.quorate.core.quorum.MinimumQuorum;
 import io.quorate.core.quorum.QuorumContact;
+import io.quorate.core.replicate.Followers;
 import io.quorate.core.replicate.Replicator;
 import io.quorate.core.response.PendingResponses;
 import io.quorate.core.state.ClusterClock;
@@ -46,6 +47,7 @@ final class Proposer {
   private final MinimumQuorum minimum;
   private final QuorumContact contact;
   private final Replicator replicator;
+  private final Followers followers;
   private final DefaultQuorum defaultQuorum;
   private final PendingResponses responses;
 
@@ -65,6 +67,7 @@ final class Proposer {
     this.minimum = context.minimum();
     this.contact = context.contact();
     this.replicator = replicator;
+    this.followers = context.followers();
     this.defaultQuorum = defaultQuorum;
     this.responses = context.responses();
     this.admission = new Admission(confirmer, defaultQuorum, context);
@@ -208,6 +211,7 @@ final class Proposer {
     Write write = writes.append(resolved, receipt, results, timeMillis);
     replicate(write);
     responses.add(new FirstResponse(resolved, write, writes.pending()));
+    expirer.onClientWrite(nowNanos);
     return Proposal.APPENDED;
   }
 
@@ -222,6 +226,12 @@ final class Proposer {
     @Override
     public int pendingKeys() {
       return writes.pendingExpiries();
+    }
+
+    @Override
+    public boolean areFollowersWithin(int versions, long nowNanos) {
+      long acknowledged = followers.ackMaskOf(writes.lastVersion() - versions);
+      return (followers.connectedMask(nowNanos) & ~acknowledged) == 0;
     }
 
     @Override

@@ -1,0 +1,67 @@
+package io.quorate.core.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** More values expire at once than one tick may delete. */
+final class MassExpiryTest extends StoryFixture {
+
+  private static final int KEYS = 500;
+  private static final int KEYS_PER_BATCH = 100;
+
+  /** Ends with the tick at which all values are due, before any delete is delivered. */
+  private void expireAfter(int ttlMillis) throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    for (int first = 0; first < KEYS; first += KEYS_PER_BATCH) {
+      String puts =
+          IntStream.range(first, first + KEYS_PER_BATCH)
+              .mapToObj(key -> "k" + key + "=v")
+              .collect(Collectors.joining(" "));
+      execute("put ttl=" + ttlMillis + " " + puts + " at n0", "deliver");
+    }
+    execute("run " + (ttlMillis - 50) + " ms", "tick 60 ms");
+  }
+
+  private long deletes() {
+    return node("n0").state().lastVersion() - KEYS;
+  }
+
+  private void roundTrips(int count, String followers) throws ReflectiveOperationException {
+    for (int trip = 0; trip < count; trip++) {
+      execute("deliver n0 to " + followers, "deliver n1", "deliver n2");
+    }
+  }
+
+  @Test
+  void deletesContinueWithoutAnotherTick() throws ReflectiveOperationException {
+    expireAfter(2_000);
+    assertThat(deletes()).isBetween(1L, KEYS / 2L);
+
+    roundTrips(50, "n1 n2");
+
+    assertThat(deletes()).isEqualTo(KEYS);
+  }
+
+  @Test
+  void fewerDeletesArePendingWhileClientsWrite() throws ReflectiveOperationException {
+    expireAfter(100);
+    long atTick = deletes();
+
+    roundTrips(1, "n1 n2");
+
+    assertThat(deletes() - atTick).isBetween(1L, atTick / 4);
+  }
+
+  @Test
+  void deletesDoNotRunFarAheadOfAFollowerThatTheyDoNotNeed() throws ReflectiveOperationException {
+    expireAfter(2_000);
+    long atTick = deletes();
+
+    roundTrips(50, "n1");
+
+    assertThat(deletes()).isBetween(atTick + 1, 5 * atTick);
+  }
+}
