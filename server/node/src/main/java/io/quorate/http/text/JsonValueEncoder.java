@@ -20,6 +20,9 @@ public final class JsonValueEncoder {
   /** Bytes of the value that are scanned at a time. */
   private static final int SCAN_BYTES = 64 << 10;
 
+  /** Bytes of the value that a piece has at most. */
+  private static final int MAX_PIECE_VALUE_BYTES = 8 << 10;
+
   /** Maximum encoded size of one byte. */
   private static final int MAX_ESCAPED_BYTES = 6;
 
@@ -28,8 +31,7 @@ public final class JsonValueEncoder {
 
   private final byte[] value;
 
-  /** Bytes of the value in a piece: a multiple of three, so Base64 is padded only at its end. */
-  private final int pieceBytes;
+  private final int maxBytes;
 
   /** How far the value has been scanned, or written. */
   private int position;
@@ -49,7 +51,7 @@ public final class JsonValueEncoder {
    */
   public JsonValueEncoder(byte[] value, int maxBytes) {
     this.value = value;
-    this.pieceBytes = maxBytes / MAX_ESCAPED_BYTES / 3 * 3;
+    this.maxBytes = maxBytes;
   }
 
   /** The next piece, which may be empty; null after the last. */
@@ -79,11 +81,36 @@ public final class JsonValueEncoder {
       return QUOTE;
     }
     int begin = position;
-    int end = Math.min(value.length, begin + pieceBytes);
-    position = utf8 ? endOfCharacter(end) : end;
+    position = utf8 ? endOfTextPiece() : endOfBinaryPiece();
     return utf8
         ? JsonText.quoted(new String(value, begin, position - begin, StandardCharsets.UTF_8))
         : Base64.getEncoder().encode(Arrays.copyOfRange(value, begin, position));
+  }
+
+  /** A piece has a multiple of three bytes, so Base64 is padded only at the value's end. */
+  private int endOfBinaryPiece() {
+    int bytes = Math.min(MAX_PIECE_VALUE_BYTES / 3, maxBytes / 4) * 3;
+    return Math.min(value.length, position + bytes);
+  }
+
+  private int endOfTextPiece() {
+    int limit = Math.min(value.length, position + MAX_PIECE_VALUE_BYTES);
+    if ((limit - position) * MAX_ESCAPED_BYTES <= maxBytes) {
+      return endOfCharacter(limit);
+    }
+    int end = position;
+    for (int free = maxBytes; end < limit && free >= MAX_ESCAPED_BYTES; end++) {
+      free -= maxEscapedBytes(value[end] & 0xff);
+    }
+    return endOfCharacter(end);
+  }
+
+  /** The line breaks that {@link JsonText} escapes begin with c2 or e2. */
+  private static int maxEscapedBytes(int unsignedByte) {
+    if (unsignedByte < ' ' || unsignedByte == 0xc2 || unsignedByte == 0xe2) {
+      return MAX_ESCAPED_BYTES;
+    }
+    return unsignedByte == '"' || unsignedByte == '\\' ? 2 : 1;
   }
 
   /** Returns the last UTF-8 character boundary at or before this index. */

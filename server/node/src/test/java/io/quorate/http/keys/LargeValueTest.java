@@ -51,6 +51,26 @@ final class LargeValueTest {
   }
 
   @Test
+  void piecesAreFilledWhateverTheValueNeedsOfEscapes() {
+    for (String unit : List.of("a", "\"", "\u0000", "\u0085", "\u2028", "𝄞")) {
+      assertPiecesAreFilled(unit.repeat(LARGE_BYTES).getBytes(StandardCharsets.UTF_8));
+    }
+    byte[] binary = new byte[LARGE_BYTES];
+    Arrays.fill(binary, (byte) 0xff);
+    assertPiecesAreFilled(binary);
+  }
+
+  private static void assertPiecesAreFilled(byte[] value) {
+    JsonValueEncoder pieces = new JsonValueEncoder(value, PIECE_BYTES);
+    int count = 0;
+    while (pieces.next() != null) {
+      count++;
+    }
+    int jsonBytes = jsonOf(value).getBytes(StandardCharsets.UTF_8).length;
+    assertThat(jsonBytes / count).isGreaterThan(PIECE_BYTES / 2);
+  }
+
+  @Test
   void textSurvivesBeingSplitAnywhere() throws IOException {
     int[] characters = "a\"\\\n\u0000\u001f\u007fä\u2028€𝄞".codePoints().toArray();
     for (long seed = 1; seed <= 30; seed++) {
