@@ -151,6 +151,25 @@ final class WatchesTest {
   }
 
   @Test
+  void textsAreNotKeptForWatchesThatHaveCaughtUp() {
+    EventTexts texts = texts(1 << 20);
+    CompletableFuture<WatchPart> waiting = requestPart(watch(Key.of("other"), texts));
+    await().until(() -> onLoop(() -> node.driver().core().feed().waitingWatches()) == 1);
+    write("k", "v");
+    WatchStream reader = watch(ALL, texts);
+    read(reader, 1);
+    long oneText = onLoop(texts::heldBytes);
+
+    for (int i = 0; i < 100; i++) {
+      write("k", "v");
+    }
+
+    assertThat(read(reader, 100)).isEqualTo("v".repeat(100));
+    assertThat(onLoop(texts::heldBytes)).isEqualTo(oneText);
+    assertThat(waiting).isNotDone();
+  }
+
+  @Test
   void watchAbortsWhenTheTextItReadsIsEvicted() {
     EventTexts texts = texts(5L * LARGE / 2);
     List<WatchStream> watches = new ArrayList<>();

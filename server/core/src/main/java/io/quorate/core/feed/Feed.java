@@ -234,6 +234,11 @@ public final class Feed {
     return waits.add(keys, callback);
   }
 
+  /** How many watches have seen all published writes of their keys, and wait for more. */
+  public int waitingWatches() {
+    return waits.size();
+  }
+
   /** The revision through which a waiting watch has seen all matching writes. */
   public Revision reached(FeedWaits.Waiter waiting) {
     return later(waiting.after(), publishedRevision);

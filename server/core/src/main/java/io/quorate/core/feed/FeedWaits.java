@@ -92,6 +92,10 @@ public final class FeedWaits {
     return waiting.isEmpty();
   }
 
+  int size() {
+    return waiting.size();
+  }
+
   Waiter add(WatchedKeys keys, Consumer<Revision> callback) {
     return new Waiter(keys, callback);
   }

@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  *  inUse: a watch has received a part of it | oldest ... newest |  evicted if none is idle
  * </pre>
  *
- * An evicted text is encoded again for the next watch that reaches its event. A watch that was in
- * the middle of it ends, and its client reconnects for the complete event. If many readers compete
- * for a small cache, encoding the text again for each piece would cost a large text for every small
- * piece. Owned by the node's loop, whatever its role.
+ * Only a watch that is behind can still need an idle text, so their number limits the idle texts. A
+ * text that is cached in vain outlives young collections, and makes the heap grow.
+ *
+ * <p>An evicted text is encoded again for the next watch that reaches its event. A watch that was
+ * in the middle of it ends, and its client reconnects for the complete event. If many readers
+ * compete for a small cache, encoding the text again for each piece would cost a large text for
+ * every small piece. Owned by the node's loop, whatever its role.
  */
 public final class EventTexts {
 
@@ -94,10 +97,16 @@ public final class EventTexts {
   /** Approximate cost of a text beyond its bytes. */
   private static final long OVERHEAD_BYTES = 200;
 
+  /** The idle texts that are kept for each watch that is behind. */
+  private static final long IDLE_BYTES_PER_WATCH = 1 << 20;
+
   private final Format format;
 
   private final Map<Id, Text> idle = new LinkedHashMap<>();
   private final Map<Id, Text> inUse = new LinkedHashMap<>();
+
+  /** The cost of the texts in {@link #idle}. */
+  private long idleBytes;
 
   /** Charged with the cost of all texts in both maps. */
   private final MemoryAccount memory;
@@ -128,8 +137,9 @@ public final class EventTexts {
    * The text of a write that the feed holds. It stays cached at least until the next call.
    *
    * @param more whether the watch gets another event of the same batch
+   * @param othersBehind how many other watches have not seen all published writes
    */
-  public Text of(Revision event, boolean more, Feed feed) {
+  public Text of(Revision event, boolean more, Feed feed, int othersBehind) {
     Id id = new Id(event, more);
     Text cached = idle.get(id);
     if (cached == null) {
@@ -143,6 +153,7 @@ public final class EventTexts {
       throw new IllegalStateException(event + " is not in the feed");
     }
     write = more ? write : write.asEndOfBatch();
+    trimIdle(othersBehind * IDLE_BYTES_PER_WATCH);
     return add(
         format.pieces(write, PART_BYTES) == null
             ? new Text(id, format.text(write))
@@ -160,13 +171,32 @@ public final class EventTexts {
       evictOldest(idle.isEmpty() ? inUse : idle);
     }
     memory.add(text.cost);
-    idle.put(text.id, text);
+    addIdle(text);
     return text;
+  }
+
+  private void addIdle(Text text) {
+    idle.put(text.id, text);
+    idleBytes += text.cost;
+  }
+
+  private boolean removeIdle(Text text) {
+    boolean removed = idle.remove(text.id, text);
+    idleBytes -= removed ? text.cost : 0;
+    return removed;
+  }
+
+  private void trimIdle(long maxBytes) {
+    while (idleBytes > maxBytes) {
+      evictOldest(idle);
+    }
   }
 
   private void evictOldest(Map<Id, Text> from) {
     Text oldest = from.values().iterator().next();
-    from.remove(oldest.id);
+    if (!removeIdle(oldest)) {
+      inUse.remove(oldest.id);
+    }
     memory.release(oldest.cost);
     oldest.bytes = null;
     oldest.large = null;
@@ -175,7 +205,7 @@ public final class EventTexts {
   /** A watch has begun to send the text in pieces. */
   public void begin(Text text) {
     text.readers++;
-    if (idle.remove(text.id, text)) {
+    if (removeIdle(text)) {
       inUse.put(text.id, text);
     }
   }
@@ -184,14 +214,12 @@ public final class EventTexts {
   public void end(Text text) {
     text.readers--;
     if (text.readers == 0 && inUse.remove(text.id, text)) {
-      idle.put(text.id, text);
+      addIdle(text);
     }
   }
 
   /** Evicts all idle texts, because nobody watches any more. */
   public void clear() {
-    while (!idle.isEmpty()) {
-      evictOldest(idle);
-    }
+    trimIdle(0);
   }
 }

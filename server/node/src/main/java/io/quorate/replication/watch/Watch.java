@@ -208,11 +208,12 @@ final class Watch implements WatchStream {
     List<byte[]> part = new ArrayList<>();
     int freeBytes = EventTexts.PART_BYTES;
     Revision last = after;
+    int othersBehind = watches.size() - feed.waitingWatches() - 1;
     for (Revision event : found.events()) {
       boolean more = feed.batchContinues(event, keys);
       EventTexts.Text text;
       try {
-        text = texts.of(event, more, feed);
+        text = texts.of(event, more, feed, othersBehind);
       } catch (RuntimeException | OutOfMemoryError failure) {
         fail(failure);
         return;
