@@ -1,6 +1,8 @@
 package io.quorate.bench;
 
 import io.quorate.bench.builds.BuildComparison;
+import io.quorate.bench.features.FeatureTable;
+import io.quorate.bench.features.Selection;
 import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.queues.Condition;
 import io.quorate.bench.queues.QueueComparison;
@@ -55,6 +57,8 @@ final class BenchCommand extends LoadCommand {
               + " for two builds; "
               + QueueComparison.DEFAULT_ROUNDS
               + " with --queues; "
+              + FeatureTable.DEFAULT_ROUNDS
+              + " with --features; "
               + Plan.QUICK_ROUNDS
               + " with --quick)")
   private @Nullable String rounds;
@@ -90,6 +94,13 @@ final class BenchCommand extends LoadCommand {
   private boolean queues;
 
   @Option(
+      names = "--features",
+      description =
+          "instead of the table: how long every feature takes through HTTP, the commands and each"
+              + " client, at two sizes, with text, binary values and TLS")
+  private boolean features;
+
+  @Option(
       names = "--against",
       paramLabel = "PATH",
       description =
@@ -115,6 +126,9 @@ final class BenchCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
+    if (features) {
+      return timeFeatures(terminal);
+    }
     if (queues) {
       return compareQueues(terminal);
     }
@@ -154,6 +168,19 @@ final class BenchCommand extends LoadCommand {
           }
           return scaling ? modes.curves() : modes.table(requested);
         });
+  }
+
+  private int timeFeatures(Terminal terminal) throws CommandException {
+    if (queues || overload || scaling || quick || against != null || againstOptions != null) {
+      throw CommandException.badUsage(
+          "--features takes no --queues, --overload, --scaling, --quick, --against or"
+              + " --against-options");
+    }
+    Selection selection = Selection.parse(only);
+    return run(
+        terminal,
+        Plan.full(roundCount(FeatureTable.DEFAULT_ROUNDS)),
+        modes -> modes.features(selection));
   }
 
   private int compareQueues(Terminal terminal) throws CommandException {

@@ -4,6 +4,9 @@ import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.builds.Build;
 import io.quorate.bench.builds.BuildComparison;
 import io.quorate.bench.builds.BuildReport;
+import io.quorate.bench.features.FeatureReport;
+import io.quorate.bench.features.FeatureTable;
+import io.quorate.bench.features.Selection;
 import io.quorate.bench.overload.Overload;
 import io.quorate.bench.overload.OverloadPicture;
 import io.quorate.bench.overload.OverloadReport;
@@ -167,6 +170,18 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     bench.context().out().print(markdown);
     bench.context().out().println("written to " + directory.resolve("queues.{json,md}"));
     return report.problems().isEmpty() ? 0 : ExitStatus.FAILED;
+  }
+
+  int features(Selection selection) throws CommandException {
+    requireRealDisk();
+    FeatureReport report = new FeatureTable(bench, sources(), selection).measure();
+    String markdown = heading() + report.markdown();
+    write(directory.resolve("features.json"), report.json());
+    write(directory.resolve("features.md"), markdown);
+    bench.context().out().println();
+    bench.context().out().print(markdown);
+    bench.context().out().println("written to " + directory.resolve("features.{json,md}"));
+    return report.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
   private static Load onlyLoad(Set<Row> requested) throws CommandException {

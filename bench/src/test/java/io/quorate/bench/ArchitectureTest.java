@@ -23,6 +23,7 @@ final class ArchitectureTest {
       List.of(
           List.of(
               "io.quorate.bench",
+              "io.quorate.bench.features",
               "io.quorate.bench.queues",
               "io.quorate.bench.builds",
               "io.quorate.bench.overload",

@@ -61,6 +61,8 @@ final class BenchCommandTest {
         "--queues --against old --overload",
         "--quick --queues --against old",
         "--only ycsb-a --queues --against old",
+        "--features --scaling",
+        "--only ycsb-a --features",
         "--no-such-flag",
         "stray"
       })

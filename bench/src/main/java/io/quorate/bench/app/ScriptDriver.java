@@ -17,22 +17,34 @@ import java.util.stream.Stream;
 public record ScriptDriver(String language, String peer, List<String> command) {
   private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Builds the client first, so that the figures are those of the current sources. */
   public static ScriptDriver typeScript(Bench bench, Path root) throws CommandException {
+    return of(bench, "TypeScript", typeScriptProgram(bench, root, "bench-driver.js"));
+  }
+
+  /**
+   * The command of a program among the TypeScript client's tests. Builds the client first, so that
+   * the figures are those of the current sources.
+   */
+  public static List<String> typeScriptProgram(Bench bench, Path root, String name)
+      throws CommandException {
     Path project = root.resolve("typescript");
     bench.run(
         "npm",
         List.of(Tool.NPM.path(), "--prefix", project.toString(), "run", "--silent", "build"),
         PREPARE_TIMEOUT);
-    Path script = project.resolve("build/test/bench-driver.js");
-    return of(bench, "TypeScript", List.of(Tool.NODE.path(), script.toString()));
+    return List.of(Tool.NODE.path(), project.resolve("build/test").resolve(name).toString());
   }
 
   /** Needs {@link #hasPythonPeer}. */
   public static ScriptDriver python(Bench bench, Path root) throws CommandException {
+    return of(bench, "Python", pythonProgram(root, "bench_driver.py"));
+  }
+
+  /** The command of a program among the Python client's tests. */
+  public static List<String> pythonProgram(Path root, String name) {
     String sources = "PYTHONPATH=" + root.resolve("python/src");
-    Path script = root.resolve("python/tests/bench_driver.py");
-    return of(bench, "Python", List.of("env", sources, Tool.PYTHON.path(), script.toString()));
+    Path script = root.resolve("python/tests").resolve(name);
+    return List.of("env", sources, Tool.PYTHON.path(), script.toString());
   }
 
   /** Whether Python has redis-py, and hiredis as its faster parser. */

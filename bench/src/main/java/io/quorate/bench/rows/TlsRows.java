@@ -5,13 +5,12 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Certificates;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.command.credentials.CommandCredentials;
-import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import io.quorate.loadgen.engine.load.PassRecording;
@@ -55,24 +54,9 @@ public final class TlsRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    Path files = bench.scratch().resolve("certificates");
-    List<String> command = List.of("bash", certificates.toString(), files.toString(), "node");
-    bench.run("bash", command, START_TIMEOUT);
-    Map<String, String> variables =
-        Map.of(
-            "TLS_CERT", files.resolve("node/cert.pem").toString(),
-            "TLS_KEY", files.resolve("node/key.pem").toString(),
-            "TLS_CA", files.resolve("ca.pem").toString());
-    CommandCredentials trusting;
-    try {
-      trusting = CommandCredentials.read(files.resolve("ca.pem"), null, null, null, Map.of());
-    } catch (UnusableFileException unusable) {
-      throw CommandException.failed(String.valueOf(unusable.getMessage()));
-    }
-    try (HttpClient client = new HttpClient(trusting)) {
-      Bench secured =
-          new Bench(bench.plan(), client, bench.context(), bench.scratch(), bench.disk());
-      clusters(bench, secured, variables, wanted, results);
+    Certificates files = Certificates.generate(bench, certificates);
+    try (HttpClient client = new HttpClient(files.trust())) {
+      clusters(bench, bench.withClient(client), files.nodeVariables(), wanted, results);
     }
   }
 

@@ -68,6 +68,11 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
         disk);
   }
 
+  /** The same bench, whose requests go through this client. */
+  public Bench withClient(HttpClient other) {
+    return new Bench(plan, other, context, scratch, disk);
+  }
+
   /** A new directory on the measured disk. */
   public ScratchDirectory dataDirectory() throws CommandException {
     return ScratchDirectory.in(disk, "--out", "quorate-bench-");
@@ -93,7 +98,13 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   /** A leader with this many followers, each with its own directory below {@code data}. */
   public LocalCluster clusterOnDisk(int followers, Path data, String fsync)
       throws CommandException {
-    return cluster(followers, Map.of("FSYNC", fsync), context, data);
+    return clusterOnDisk(followers, data, Map.of("FSYNC", fsync));
+  }
+
+  /** The same, with additional environment variables of every node. */
+  public LocalCluster clusterOnDisk(int followers, Path data, Map<String, String> variables)
+      throws CommandException {
+    return cluster(followers, variables, context, data);
   }
 
   private LocalCluster cluster(

@@ -78,8 +78,8 @@ public final class Command implements AutoCloseable {
 
   private void awaitExit(Duration limit, StopSignal stop) throws CommandException {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
-    while (child.isAlive()) {
-      if (stop.await(POLL)) {
+    while (!Launcher.awaitExit(child, POLL)) {
+      if (stop.isRequested() || Thread.currentThread().isInterrupted()) {
         throw CommandException.failed(StopSignal.STOPPED);
       }
       if (System.nanoTime() > deadlineNanos) {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.bench.features;
+
+import org.jspecify.annotations.NullMarked;
