@@ -23,14 +23,18 @@ type Result = Iterable<Entry | undefined> | number;
 
 async function list({ prefix }: Run): Promise<Result> {
   const entries: Entry[] = [];
-  for await (const entry of client.list(prefix)) entries.push(entry);
+  for await (const entry of client.list(prefix)) {
+    entries.push(entry);
+  }
   return entries;
 }
 
 async function watch({ prefix, keys, start }: Run): Promise<Result> {
   const entries: Entry[] = [];
   for await (const event of await client.watch(prefix, { after: start })) {
-    if (entries.push(event.entry) === keys.length) break;
+    if (entries.push(event.entry) === keys.length) {
+      break;
+    }
   }
   return entries;
 }
@@ -43,15 +47,21 @@ const FEATURES: Record<string, (run: Run) => Promise<Result>> = {
   },
   async increment({ key, keys }) {
     let sum = 0n;
-    for (const _ of keys) sum = await client.increment(key);
+    for (const _ of keys) {
+      sum = await client.increment(key);
+    }
     return Number(sum);
   },
   async update({ keys, value }) {
-    for (const key of keys) await client.update(key, () => value);
+    for (const key of keys) {
+      await client.update(key, () => value);
+    }
     return 0;
   },
   async lock({ keys, value }) {
-    for (const key of keys) await client.withLock("lock", { ttl: TTL_MS }, (lock) => lock.write([Op.put(key, value)]));
+    for (const key of keys) {
+      await client.withLock("lock", { ttl: TTL_MS }, (lock) => lock.write([Op.put(key, value)]));
+    }
     return 0;
   },
   async "batch-get"({ keys }) {
@@ -65,7 +75,9 @@ const FEATURES: Record<string, (run: Run) => Promise<Result>> = {
   transact: ({ keys, value }) =>
     client.transact(async (transaction) => {
       await Promise.all(keys.map((key) => transaction.get(key)));
-      for (const key of keys) transaction.put(key, value);
+      for (const key of keys) {
+        transaction.put(key, value);
+      }
       return 0;
     }),
   async register({ prefix, keys, value }) {
@@ -89,7 +101,9 @@ const FEATURES: Record<string, (run: Run) => Promise<Result>> = {
 async function respond(line: string): Promise<string> {
   const [name = "", prefix = "", count, start = ""] = line.split(" ");
   const feature = FEATURES[name];
-  if (!feature) return `there is no feature ${name}`;
+  if (!feature) {
+    return `there is no feature ${name}`;
+  }
   const keys = Array.from({ length: Number(count) }, (_, key) => prefix + String(key).padStart(6, "0"));
   const value = readFileSync(valueFile);
   const started = performance.now();
