@@ -22,10 +22,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Compares the manual's lists of commands and variables with the code. {@code
- * -Dquorate.reference=rewrite} rewrites them instead.
+ * Compares the manual's lists of commands, variables, error codes, metrics, status fields and event
+ * kinds with the code. {@code -Dquorate.reference=rewrite} rewrites them instead.
  */
 final class ReferenceTest {
+  private static final Path PAGES = Path.of("../docs/reference");
+  private static final String END = "<!-- end -->";
   private static final String MARK =
       "<!-- The rest of this page is generated from the code. See ReferenceTest. -->\n";
 
@@ -73,11 +75,46 @@ final class ReferenceTest {
     assertEndsWith("configuration.md", variables());
   }
 
+  @Test
+  void pageOfErrorsShowsEveryCode() throws IOException {
+    assertHasBlock("errors.md", "error codes", ReferenceTables.errorCodes());
+  }
+
+  @Test
+  void pageOfMetricsShowsEveryMetric() throws IOException {
+    assertHasBlock("metrics.md", "metrics", ReferenceTables.metrics());
+  }
+
+  @Test
+  void pageOfEventsShowsEveryKind() throws IOException {
+    assertHasBlock("events.md", "event kinds", ReferenceTables.eventKinds());
+  }
+
+  @Test
+  void pageOfTheStatusShowsEveryField() throws IOException {
+    assertHasBlock("status.md", "status fields", ReferenceTables.statusFields());
+    assertHasBlock("status.md", "follower fields", ReferenceTables.followerFields());
+  }
+
+  private static void assertHasBlock(String name, String block, String generated)
+      throws IOException {
+    Path page = PAGES.resolve(name);
+    String text = Files.readString(page).replace("\r\n", "\n");
+    String start = "<!-- Generated from the code: " + block + ". See ReferenceTest. -->\n";
+    assertThat(text).containsSubsequence(start, END);
+    int from = text.indexOf(start) + start.length();
+    String rest = text.substring(text.indexOf(END, from));
+    assertHasContent(page, text.substring(0, from) + "\n" + generated.strip() + "\n\n" + rest);
+  }
+
   private static void assertEndsWith(String name, String generated) throws IOException {
-    Path page = Path.of("../docs/reference", name);
+    Path page = PAGES.resolve(name);
     String text = Files.readString(page).replace("\r\n", "\n");
     assertThat(text).contains(MARK);
-    String expected = text.substring(0, text.indexOf(MARK)) + MARK + generated;
+    assertHasContent(page, text.substring(0, text.indexOf(MARK)) + MARK + generated);
+  }
+
+  private static void assertHasContent(Path page, String expected) throws IOException {
     if (System.getProperty("quorate.reference", "").equals("rewrite")) {
       Files.writeString(page, expected);
     }

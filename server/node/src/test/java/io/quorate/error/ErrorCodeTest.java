@@ -8,40 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The server, the manual and the schema have the same codes. */
+/** The server, its metrics and the schema have the same codes. */
 final class ErrorCodeTest {
 
-  private static final Path PAGE = Path.of("../../docs/reference/errors.md");
   private static final Path SCHEMA = Path.of("../src/main/resources/io/quorate/http/openapi.yaml");
-
-  private static final Pattern ROW =
-      Pattern.compile(
-          "(?m)^\\| `(\\w+)` \\| (\\d+) \\| [^|]+ \\| (no|maybe) \\| (?:no|yes|other node|same key) \\| [^|]+ \\| `?([^|`]+)`? \\|$");
-
-  private static final List<ErrorCode> MAY_BE_APPLIED =
-      List.of(
-          ErrorCode.INTERNAL_ERROR,
-          ErrorCode.OUTCOME_UNKNOWN,
-          ErrorCode.CHANGE_UNCONFIRMED,
-          ErrorCode.UNCONFIRMED);
-
-  private record Row(String code, String status, String applied, String reason) {}
-
-  @Test
-  void manualHasACompleteRowForEveryCodeAndNoOther() throws IOException {
-    List<Row> rows =
-        ROW.matcher(Files.readString(PAGE))
-            .results()
-            .map(row -> new Row(row.group(1), row.group(2), row.group(3), row.group(4)))
-            .toList();
-
-    assertThat(rows)
-        .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(ErrorCode.values()).map(ErrorCodeTest::expectedRow).toList());
-  }
 
   @Test
   void schemaListsEveryCodeAndNoOther() throws IOException {
@@ -69,14 +41,5 @@ final class ErrorCodeTest {
             reason ->
                 assertThat(ErrorCode.ofLabel(reason.label()).map(RequestOutcome::of))
                     .contains(reason));
-  }
-
-  private static Row expectedRow(ErrorCode code) {
-    RequestOutcome outcome = RequestOutcome.of(code);
-    return new Row(
-        code.label(),
-        Integer.toString(code.status()),
-        MAY_BE_APPLIED.contains(code) ? "maybe" : "no",
-        outcome.isRefusal() ? outcome.label() : "–");
   }
 }

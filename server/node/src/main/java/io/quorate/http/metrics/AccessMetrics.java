@@ -12,13 +12,9 @@ final class AccessMetrics {
 
   static void addTo(MetricFamilies families, Credentials.SecurityStatus access, HttpCounts counts) {
     Long days = access.daysLeft();
-    families.gauge(
-        "quorate_certificate_days_left",
-        "Full days until this node's certificate or one of its issuers expires; absent without TLS.",
-        days == null ? List.of() : List.of(Sample.of(days)));
-    families.gauge(
-        "quorate_credentials_stale",
-        "1 if these files have changed and cannot be used, so the previous credentials remain in use.",
+    families.add(Metric.CERTIFICATE_DAYS_LEFT, days == null ? List.of() : List.of(Sample.of(days)));
+    families.add(
+        Metric.CREDENTIALS_STALE,
         access.problems().entrySet().stream()
             .map(file -> Sample.of(file.getValue().isPresent() ? 1 : 0, "files", file.getKey()))
             .toList());
@@ -26,9 +22,8 @@ final class AccessMetrics {
       return;
     }
     long failed = counts.failedHandshakes.sum();
-    families.counter(
-        "quorate_tls_handshakes",
-        "TLS handshakes, by their outcome.",
+    families.add(
+        Metric.TLS_HANDSHAKES_TOTAL,
         List.of(
             Sample.of(Math.max(0, counts.handshakes.sum() - failed), "outcome", "done"),
             Sample.of(failed, "outcome", "failed")));

@@ -38,33 +38,43 @@ final class MetricFamilies {
 
   private final List<MetricSnapshot> all = new ArrayList<>();
 
-  void gauge(String name, String help, Number value) {
-    gauge(name, help, List.of(Sample.of(value)));
+  void add(Metric metric, Number value) {
+    add(metric, List.of(Sample.of(value)));
   }
 
-  void gauge(String name, String help, List<Sample> samples) {
-    GaugeSnapshot.Builder family = GaugeSnapshot.builder().name(name).help(help);
+  void add(Metric metric, List<Sample> samples) {
+    all.add(
+        switch (metric.type) {
+          case GAUGE -> gauge(metric, samples);
+          case COUNTER -> counter(metric, samples);
+          case HISTOGRAM -> throw new IllegalArgumentException(metric + " needs durations");
+        });
+  }
+
+  private static GaugeSnapshot gauge(Metric metric, List<Sample> samples) {
+    GaugeSnapshot.Builder family =
+        GaugeSnapshot.builder().name(metric.exportedName()).help(metric.help());
     for (Sample sample : samples) {
       family.dataPoint(
           GaugeDataPointSnapshot.builder().value(sample.value()).labels(sample.labels()).build());
     }
-    all.add(family.build());
+    return family.build();
   }
 
-  /**
-   * @param name without {@code _total}, which is appended
-   */
-  void counter(String name, String help, List<Sample> samples) {
-    CounterSnapshot.Builder family = CounterSnapshot.builder().name(name).help(help);
+  private static CounterSnapshot counter(Metric metric, List<Sample> samples) {
+    // The library appends the suffix itself.
+    String name = metric.exportedName().replaceFirst("_total$", "");
+    CounterSnapshot.Builder family = CounterSnapshot.builder().name(name).help(metric.help());
     for (Sample sample : samples) {
       family.dataPoint(
           CounterDataPointSnapshot.builder().value(sample.value()).labels(sample.labels()).build());
     }
-    all.add(family.build());
+    return family.build();
   }
 
-  void histogram(String name, String help, List<Timed> times) {
-    HistogramSnapshot.Builder family = HistogramSnapshot.builder().name(name).help(help);
+  void addHistogram(Metric metric, List<Timed> times) {
+    HistogramSnapshot.Builder family =
+        HistogramSnapshot.builder().name(metric.exportedName()).help(metric.help());
     for (Timed timed : times) {
       family.dataPoint(
           HistogramDataPointSnapshot.builder()

@@ -65,8 +65,7 @@ public final class MetricsAction implements Action {
     RequestMetrics.addTo(families, counts);
     NodeMetrics.addTo(families, measures, replica.notReadyReason().isEmpty());
     NodeMetrics.addTo(families, replica.store().clientSlots());
-    families.gauge(
-        "quorate_watchers_limit", "Watches that this node accepts: MAX_WATCHES.", maxWatches);
+    families.add(Metric.WATCHERS_LIMIT, maxWatches);
     AccessMetrics.addTo(families, credentials.status(), counts);
     RuntimeMetrics.addTo(families);
     ExpositionFormats formats = ExpositionFormats.init();

@@ -18,35 +18,21 @@ final class RequestMetrics {
   private RequestMetrics() {}
 
   static void addTo(MetricFamilies families, HttpCounts counts) {
-    families.counter(
-        "quorate_writes",
-        "PUT and DELETE requests for keys, and batches, by the outcome reported to the client.",
-        byOutcome(counts, RequestKind.WRITE, RequestOutcome::writeLabel));
-    families.counter(
-        "quorate_reads",
-        "GET and HEAD requests for keys, by the outcome reported to the client.",
-        byOutcome(counts, RequestKind.READ, RequestOutcome::readLabel));
-    families.counter("quorate_refusals", "Refused requests, by kind and reason.", refusals(counts));
-    families.histogram(
-        "quorate_write_duration_seconds",
-        "Time from receiving a write that got a version to its response, by quorum.",
+    families.add(
+        Metric.WRITES_TOTAL, byOutcome(counts, RequestKind.WRITE, RequestOutcome::writeLabel));
+    families.add(
+        Metric.READS_TOTAL, byOutcome(counts, RequestKind.READ, RequestOutcome::readLabel));
+    families.add(Metric.REFUSALS_TOTAL, refusals(counts));
+    families.addHistogram(
+        Metric.WRITE_DURATION_SECONDS,
         counts.writes().entrySet().stream()
             .map(
                 entry ->
                     new Timed(entry.getValue(), Labels.of("w", Integer.toString(entry.getKey()))))
             .toList());
-    families.gauge(
-        "quorate_connections",
-        "Open connections, including those of other nodes.",
-        counts.connections.get());
-    families.counter(
-        "quorate_connections_refused",
-        "Connections refused because of MAX_CONNECTIONS.",
-        List.of(Sample.of(counts.refusedConnections.sum())));
-    families.gauge(
-        "quorate_backup_timestamp_seconds",
-        "Latest moment that a continuous backup can restore, as reported to this node; 0 if none.",
-        counts.backupMillis.get() / 1e3);
+    families.add(Metric.CONNECTIONS, counts.connections.get());
+    families.add(Metric.CONNECTIONS_REFUSED_TOTAL, counts.refusedConnections.sum());
+    families.add(Metric.BACKUP_TIMESTAMP_SECONDS, counts.backupMillis.get() / 1e3);
   }
 
   private static List<Sample> byOutcome(

@@ -35,15 +35,11 @@ final class RuntimeMetrics {
 
   static void addTo(MetricFamilies families) {
     JAVA.scrape().forEach(families.all()::add);
-    families.counter(
-        "quorate_log_lines_dropped",
-        "Log lines that were dropped because standard error was not read in time.",
-        List.of(Sample.of(StandardError.INSTANCE.droppedLines())));
+    families.add(Metric.LOG_LINES_DROPPED_TOTAL, StandardError.INSTANCE.droppedLines());
     if (ByteBufAllocator.DEFAULT instanceof ByteBufAllocatorMetricProvider provider) {
       ByteBufAllocatorMetric netty = provider.metric();
-      families.gauge(
-          "quorate_netty_memory_bytes",
-          "Memory that Netty's allocator holds, in use or kept for reuse.",
+      families.add(
+          Metric.NETTY_MEMORY_BYTES,
           List.of(
               Sample.of(netty.usedHeapMemory(), "area", "heap"),
               Sample.of(netty.usedDirectMemory(), "area", "direct")));
