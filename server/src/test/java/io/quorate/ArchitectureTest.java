@@ -77,6 +77,7 @@ final class ArchitectureTest {
   /** From the top down. */
   private static final List<String> PACKAGES =
       List.of(
+          "io.quorate.admin.diff",
           "io.quorate.admin.exporter",
           "io.quorate.admin.importer",
           "io.quorate.admin.undo",

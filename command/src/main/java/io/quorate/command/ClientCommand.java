@@ -6,6 +6,7 @@ import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
@@ -43,6 +44,12 @@ public abstract class ClientCommand implements Subcommand {
     return timeout.get();
   }
 
+  protected final QuorateClient connect(List<NodeUrl> nodes, Credentials presented)
+      throws CommandException {
+    String[] urls = nodes.stream().map(NodeUrl::toString).toArray(String[]::new);
+    return QuorateClient.builder(urls).timeout(timeout.get()).credentials(presented).build();
+  }
+
   @Override
   public final boolean printsJson() {
     return json.isSet();
@@ -51,12 +58,7 @@ public abstract class ClientCommand implements Subcommand {
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
     silenceClientLog();
-    String[] urls = cluster.urls(terminal).stream().map(NodeUrl::toString).toArray(String[]::new);
-    try (QuorateClient client =
-        QuorateClient.builder(urls)
-            .timeout(timeout.get())
-            .credentials(credentials(terminal))
-            .build()) {
+    try (QuorateClient client = connect(cluster.urls(terminal), credentials(terminal))) {
       return run(client, terminal);
     } catch (IllegalArgumentException invalid) {
       throw CommandException.badUsage(String.valueOf(invalid.getMessage()));

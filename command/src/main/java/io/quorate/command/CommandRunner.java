@@ -36,12 +36,15 @@ public final class CommandRunner {
     var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out));
     var err =
         new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+    var terminal = new Terminal(System.in, out, err, variables);
     int status = ExitStatus.FAILED;
     try {
-      status = run(defaultCommand, new Terminal(System.in, out, err, variables), arguments);
+      Subcommand command = parse(defaultCommand, terminal, arguments);
+      status = command.statusOfFailure(ExitStatus.FAILED); // stays if the command throws
+      status = execute(command, terminal);
     } catch (OutOfMemoryError full) {
       // For the other commands, a node's status would mean "not found".
-      status = defaultCommand.equals("node") ? ExitStatus.JVM_FAILED : ExitStatus.FAILED;
+      status = defaultCommand.equals("node") ? ExitStatus.JVM_FAILED : status;
       err.println("out of memory: " + full.getMessage() + "; raise -Xmx in JAVA_TOOL_OPTIONS");
     } catch (RuntimeException | Error bug) {
       bug.printStackTrace(err);
@@ -109,7 +112,7 @@ public final class CommandRunner {
       terminal.out().flush();
       return status;
     } catch (CommandException failure) {
-      status = fail(terminal, failure.status(), failure.line());
+      status = fail(terminal, command.statusOfFailure(failure.status()), failure.line());
       String code = failure.code();
       if (code != null && command.printsJson()) {
         printCode(terminal, code, failure.line());
@@ -117,7 +120,8 @@ public final class CommandRunner {
       return status;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return fail(terminal, ExitStatus.FAILED, "the command was interrupted");
+      return fail(
+          terminal, command.statusOfFailure(ExitStatus.FAILED), "the command was interrupted");
     } catch (IOException failure) {
       if (status == ExitStatus.OK) {
         status = command.statusWithoutOutput(isBrokenPipe(failure));

@@ -27,6 +27,9 @@ public final class ShellWords {
       }
       if (option.arity().max() == 0) {
         words.add(name);
+      } else if (option.arity().max() > 1) {
+        words.add(name);
+        words.addAll(option.originalStringValues());
       } else {
         option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
       }

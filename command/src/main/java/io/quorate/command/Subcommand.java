@@ -26,6 +26,11 @@ public interface Subcommand {
   /** Adjusts the parser or the help, where annotations cannot. */
   default void configure(CommandLine line) {}
 
+  /** The exit status after a failure for which other commands have this one. */
+  default int statusOfFailure(int usual) {
+    return usual;
+  }
+
   /**
    * The exit status if the output cannot be written.
    *

@@ -59,11 +59,14 @@ final class DataPagesIT {
     NodeClient leader = nodes.processes(ClusterPlan.of(2)).leader().client();
     ImportRunbook runbook = new ImportRunbook(workstation, leader);
 
-    runbook.copyFrom(nodes.process("source", Map.of("ROLE", "leader")).client());
+    NodeClient source = nodes.process("source", Map.of("ROLE", "leader")).client();
+    runbook.copyFrom(source);
+    runbook.refreshStagingFrom(source);
     try (Etcd etcd = new Etcd(nodes.directory())) {
       etcd.control("put", "etcd/key", "imported");
       runbook.importFromEtcd(etcd.url());
     }
     runbook.importFromOtherFormats();
+    runbook.syncNightly();
   }
 }

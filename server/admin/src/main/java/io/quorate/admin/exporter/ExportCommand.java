@@ -13,6 +13,7 @@ import io.quorate.admin.backup.past.MomentParser;
 import io.quorate.admin.backup.past.PastState;
 import io.quorate.admin.backup.past.Timeline;
 import io.quorate.admin.importer.DumpMarkers;
+import io.quorate.admin.importer.Spool;
 import io.quorate.admin.undo.MutationFields;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.ClientCommand;
@@ -108,10 +109,7 @@ final class ExportCommand extends ClientCommand {
     try {
       new Exporter(client, nodes, prefix, temporary).run(entry -> writeLine(out, entry));
     } catch (UncheckedIOException failed) {
-      throw CommandException.failed(
-          "cannot keep a temporary copy of the keys in "
-              + temporary
-              + "; set TMPDIR to a writable directory with enough space");
+      throw Spool.failure("the keys", temporary);
     }
   }
 

@@ -35,6 +35,9 @@ public record DumpEntry(
     int line) {
   static final long NEVER = Long.MAX_VALUE;
 
+  /** The expiry of an entry that the user leaves out. In a {@link Mutation}, 0 would mean never. */
+  static final long OMITTED = 1;
+
   public static DumpEntry of(KeyValue listed) {
     return new DumpEntry(
         listed.key().getBytes(StandardCharsets.UTF_8),
@@ -76,11 +79,23 @@ public record DumpEntry(
     if (stored == null || deleted) {
       return stored == null && deleted;
     }
-    DumpEntry other = of(stored);
-    return Arrays.equals(value, other.value)
-        && (expiresAtMillis == NEVER) == (other.expiresAtMillis == NEVER)
+    return hasSameValue(of(stored));
+  }
+
+  /** Ignores the expiry time, which moves with each renewal and each copy. */
+  public boolean hasSameValue(DumpEntry other) {
+    return Arrays.equals(value, other.value) && hasSameLifetime(other);
+  }
+
+  public boolean hasSameLifetime(DumpEntry other) {
+    return (expiresAtMillis == NEVER) == (other.expiresAtMillis == NEVER)
         && graceMillis == other.graceMillis
         && lease.equals(other.lease);
+  }
+
+  /** Whether the entry gives its key a value, if only one that has expired since. */
+  public boolean isPut() {
+    return !deleted && expiresAtMillis != OMITTED;
   }
 
   String keyText() {

@@ -43,15 +43,21 @@ public final class DumpMarkers {
     return true;
   }
 
+  /** Whether an export has begun, and has not ended yet. */
+  boolean isOpen() {
+    return unfinished > 0;
+  }
+
   /** Call this once the input has been read to its end. */
-  void requireComplete() throws CommandException {
-    if (unfinished > 0) {
+  void requireComplete(boolean mayUsePart) throws CommandException {
+    if (isOpen()) {
       throw CommandException.badUsage(
           "the export is cut off, because it lacks the line "
               + END
-              + "; export or copy it again, or pipe it through grep -v "
-              + FIELD
-              + " to import only this part");
+              + "; export or copy it again"
+              + (mayUsePart
+                  ? ", or pipe it through grep -v " + FIELD + " to import only this part"
+                  : ""));
     }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.Revision;
 import io.quorate.command.CommandException;
+import io.quorate.command.Formats;
 import io.quorate.command.TextInput;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -31,9 +32,15 @@ public final class DumpParser {
    *
    * @param format null to detect it
    * @param etcdLeaseTtl for keys with an etcd lease; zero to skip them, null to refuse them
+   * @param replacement applies to every key; null to keep the keys as they are
+   * @param mustBeWhole whether to refuse an input in which missing entries would go unnoticed
    */
   public record Settings(
-      @Nullable DumpFormat format, @Nullable Duration etcdLeaseTtl, boolean skipInvalidKeys) {}
+      @Nullable DumpFormat format,
+      @Nullable Duration etcdLeaseTtl,
+      boolean skipInvalidKeys,
+      @Nullable PrefixReplacement replacement,
+      boolean mustBeWhole) {}
 
   /** The fields of one entry, as far as they have been read. */
   private static final class Draft {
@@ -109,7 +116,7 @@ public final class DumpParser {
     } catch (JsonProcessingException invalid) {
       throw in.syntaxError(invalid);
     }
-    parser.markers.requireComplete();
+    parser.markers.requireComplete(!settings.mustBeWhole());
   }
 
   /** Reads to the end of the current array, or of the input. */
@@ -146,6 +153,15 @@ public final class DumpParser {
       }
       isFirstObject = false;
       if (!entry.isMarker) {
+        if (settings.mustBeWhole() && in.isAtTopLevel() && !markers.isOpen()) {
+          throw JsonInput.error(
+              entry.start,
+              "nothing would show if these lines were cut off, and --prune would delete the missing"
+                  + " keys; put them in one JSON array, or between the lines "
+                  + DumpMarkers.BEGIN
+                  + " and "
+                  + DumpMarkers.END);
+        }
         hasValues |= entry.value != null;
         entry.value = entry.value == null ? defaultValue : entry.value;
         add(entry);
@@ -268,7 +284,8 @@ public final class DumpParser {
       }
     }
     // etcd omits an empty value, so only the whole file shows that all values were left out.
-    if (settings.format() == null && (more || (entries > 1 && !hasValues))) {
+    boolean hasOnlyKeys = entries > 1 && !hasValues && settings.format() == null;
+    if (hasOnlyKeys || (more && (settings.format() == null || settings.mustBeWhole()))) {
       throw CommandException.badUsage(
           more
               ? "etcd has more keys; run etcdctl without --limit"
@@ -291,7 +308,8 @@ public final class DumpParser {
                   + " with --etcd-leases 5m, or leave them out with --etcd-leases skip");
         }
         tally.add(Tally.Count.DROPPED_LEASES, 1);
-        entry.expiresAtMillis = ttl.isZero() ? 0 : System.currentTimeMillis() + ttl.toMillis();
+        entry.expiresAtMillis =
+            ttl.isZero() ? DumpEntry.OMITTED : System.currentTimeMillis() + ttl.toMillis();
       }
       default -> in.skip();
     }
@@ -347,18 +365,23 @@ public final class DumpParser {
     if (entry.graceMillis != 0 && entry.expiresAtMillis == DumpEntry.NEVER) {
       throw JsonInput.error(entry.start, "grace_ms extends a time to live; add expires_at_ms");
     }
-    String problem = keyProblem(entry.key);
+    var parsed =
+        new DumpEntry(
+            entry.key,
+            entry.value,
+            entry.expiresAtMillis,
+            entry.graceMillis,
+            entry.lease,
+            entry.deleted,
+            entry.isListed ? null : entry.revision,
+            entry.start.getLineNr());
+    PrefixReplacement replacement = settings.replacement();
+    if (replacement != null) {
+      parsed = replace(replacement, parsed, entry.start);
+    }
+    String problem = keyProblem(parsed.key());
     if (problem == null) {
-      spool.add(
-          new DumpEntry(
-              entry.key,
-              entry.value,
-              entry.expiresAtMillis,
-              entry.graceMillis,
-              entry.lease,
-              entry.deleted,
-              entry.isListed ? null : entry.revision,
-              entry.start.getLineNr()));
+      spool.add(parsed);
     } else if (settings.skipInvalidKeys()) {
       tally.add(Tally.Count.INVALID, 1);
     } else {
@@ -366,6 +389,30 @@ public final class DumpParser {
     }
     entries++;
     tally.onChecked();
+  }
+
+  /** Refuses a key outside the prefix: after a typo, the import would overwrite the originals. */
+  private static DumpEntry replace(PrefixReplacement replacement, DumpEntry entry, JsonLocation at)
+      throws CommandException {
+    if (!replacement.appliesTo(entry)) {
+      throw JsonInput.error(
+          at,
+          "the key '"
+              + Formats.visible(entry.keyText())
+              + "' does not begin with '"
+              + Formats.visible(replacement.from().toString())
+              + "'; correct --replace-prefix, or export only that prefix");
+    }
+    if (entry.lostRevision() != null) {
+      throw JsonInput.error(
+          at, "a rollback file's revision applies only to its own key; remove the field revision");
+    }
+    DumpEntry replaced = replacement.apply(entry);
+    if (entry.isLeased() && keyProblem(replaced.lease().getBytes(StandardCharsets.UTF_8)) != null) {
+      throw JsonInput.error(
+          at, "the lease's new key would not have 1 to 512 bytes; correct --replace-prefix");
+    }
+    return replaced;
   }
 
   private static @Nullable String keyProblem(byte[] key) {

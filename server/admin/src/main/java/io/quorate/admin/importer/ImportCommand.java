@@ -1,28 +1,37 @@
 package io.quorate.admin.importer;
 
 import io.quorate.admin.backup.cluster.Cluster;
+import io.quorate.admin.undo.Mirror;
+import io.quorate.admin.undo.PlanOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
-import io.quorate.command.Durations;
 import io.quorate.command.ExitStatus;
 import io.quorate.command.Terminal;
 import io.quorate.command.WriteCommand;
-import java.io.FileInputStream;
+import io.quorate.core.data.Key;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 @Command(
-    description =
-        "Checks a JSON file, and then writes its keys. Reads the output of export, list --json --values,"
-            + " etcdctl get -w json and consul kv export, or one object of keys and values.")
+    description = {
+      "Checks a JSON file, and then writes its keys. Reads the output of export, list --json --values,"
+          + " etcdctl get -w json and consul kv export, or one object of keys and values.",
+      "With --prune, works like revert: only shows what would change unless you give --yes, and"
+          + " saves the values that it replaces in TMPDIR. --yes, --all-keys, --expiring and"
+          + " --unchanged-since need --prune."
+    })
 final class ImportCommand extends WriteCommand {
   private static final Pattern PARTIAL_ROLLBACK =
       Pattern.compile("rollback-[0-9.]+-[0-9.]+-partial\\.jsonl$");
@@ -45,39 +54,60 @@ final class ImportCommand extends WriteCommand {
   private boolean overwriteNewer;
 
   @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      description = "quorate, etcd, consul or object (default: detected)")
-  private @Nullable DumpFormat format;
+      names = "--replace-prefix",
+      arity = "2",
+      paramLabel = "OLD NEW",
+      hideParamSyntax = true,
+      description = "write the keys, which must all begin with OLD, with NEW in its place")
+  private List<String> prefixes = new ArrayList<>();
 
   @Option(
-      names = "--etcd-leases",
-      paramLabel = "TIME",
+      names = "--prune",
+      paramLabel = "PREFIX",
       description =
-          "a time to live for keys that had a lease in etcd, such as 5m; or skip (default: refuse the file)")
-  private @Nullable String etcdLeases;
+          "make this prefix equal to the input: write only the differences, and delete the keys"
+              + " that the input lacks")
+  private @Nullable String prune;
 
-  @Option(
-      names = "--skip-invalid-keys",
-      description = "skip keys that are not 1 to 512 bytes of UTF-8, instead of refusing the file")
-  private boolean skipInvalidKeys;
+  @Mixin private PlanOptions plan = new PlanOptions();
+  @Mixin private DumpOptions input = new DumpOptions();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** With {@code --prune}, the output comes between the writes, so its failure stops them. */
+  @Override
+  public int statusWithoutOutput(boolean brokenPipe) {
+    return plan.isApplied() ? ExitStatus.UNKNOWN_OUTCOME : super.statusWithoutOutput(brokenPipe);
+  }
 
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, IOException, InterruptedException {
+    requireOptionsOfPrune();
     Importer.Overwrite overwrite = overwrite();
+    DumpParser.Settings settings = input.settings(replacement(), /* mustBeWhole= */ prune != null);
     Tally tally = new Tally(terminal.err(), System::nanoTime);
     Path temporary = terminal.temporaryDirectory();
     try (Spool spool = new Spool(temporary);
         Cluster nodes = new Cluster(cluster.urls(terminal), credentials(terminal), timeout())) {
-      read(terminal, spool, tally);
-      new Importer(client, nodes, quorum.get(), overwrite, dryRun, tally).run(spool);
+      DumpOptions.read(file, settings, terminal, spool, tally);
+      var importer = new Importer(client, nodes, quorum.get(), overwrite, dryRun, tally);
+      if (prune != null) {
+        Mirror.Input wanted = PruneInput.of(file, spool, prune);
+        importer.check(spool);
+        tally.printWarnings();
+        tally.warnOfUnusedEntries();
+        ParseResult given = spec.commandLine().getParseResult();
+        return new Mirror(client, nodes, quorum.get(), terminal, json, plan, given)
+            .run(prune, wanted);
+      }
+      importer.run(spool);
     } catch (UncheckedIOException failed) {
-      throw CommandException.failed(
-          "cannot keep a temporary copy of the input in "
-              + temporary
-              + "; set TMPDIR to a writable directory with enough space");
+      throw Spool.failure("the input", temporary);
     }
+    return report(terminal, tally);
+  }
+
+  private int report(Terminal terminal, Tally tally) throws IOException {
     tally.printWarnings();
     if (PARTIAL_ROLLBACK.matcher(file).find()) {
       terminal
@@ -107,26 +137,29 @@ final class ImportCommand extends WriteCommand {
     return overwriteNewer ? Importer.Overwrite.ALL : Importer.Overwrite.OLDER;
   }
 
-  private void read(Terminal terminal, Spool spool, Tally tally) throws CommandException {
-    var settings = new DumpParser.Settings(format, etcdLeaseTtl(), skipInvalidKeys);
-    boolean piped = file.equals("-");
-    // Unlike Files.newInputStream, FileInputStream never seeks, which would fail on a named pipe.
-    try (InputStream input = piped ? terminal.in() : new FileInputStream(file)) {
-      DumpParser.parse(input, settings, spool, tally);
-    } catch (CommandException invalid) {
-      throw CommandException.badUsage((piped ? "standard input" : file) + ": " + invalid.line());
-    } catch (IOException unreadable) {
+  private void requireOptionsOfPrune() throws CommandException {
+    if (prune == null) {
+      if (plan.isAnySet()) {
+        throw CommandException.badUsage(
+            "--yes, --all-keys, --expiring and --unchanged-since need --prune; add it, or leave them out");
+      }
+    } else if (ifAbsent || overwriteNewer) {
       throw CommandException.badUsage(
-          "the input cannot be read: " + unreadable.getMessage() + "; name a readable file");
+          "--prune excludes --if-absent and --overwrite-newer; leave them out");
+    } else if (dryRun && plan.isApplied()) {
+      throw CommandException.badUsage("--dry-run and --yes exclude each other; give one of them");
+    } else if (prune.isEmpty() && !plan.allowsAllKeys()) {
+      throw CommandException.badUsage(
+          "--prune: PREFIX is empty; name the keys, or give --all-keys to prune the whole store");
     }
   }
 
-  private @Nullable Duration etcdLeaseTtl() throws CommandException {
-    if (etcdLeases == null) {
-      return null;
+  private @Nullable PrefixReplacement replacement() throws CommandException {
+    if (prefixes.size() > 2) {
+      throw CommandException.badUsage("--replace-prefix is repeated; import each prefix by itself");
     }
-    return etcdLeases.equals("skip")
-        ? Duration.ZERO
-        : Durations.parse("--etcd-leases", etcdLeases, DumpParser.MAX_TTL);
+    return prefixes.isEmpty()
+        ? null
+        : new PrefixReplacement(Key.of(prefixes.get(0)), Key.of(prefixes.get(1)));
   }
 }

@@ -91,16 +91,30 @@ public final class Importer {
     this.writer = new BatchWriter(client, quorum, replaced, tally);
   }
 
-  public void run(Spool spool) throws CommandException, InterruptedException {
+  /** Fails if the cluster would refuse the entries. Writes nothing. */
+  void check(Spool spool) throws CommandException {
+    probe(survey(spool));
+  }
+
+  private Survey survey(Spool spool) {
     Survey survey = new Survey();
     spool.forEach(survey);
     tally.add(Tally.Count.REPEATED, spool.added() - survey.keys);
-    if (survey.keys == 0) {
-      return;
-    }
+    return survey;
+  }
+
+  private void probe(Survey survey) throws CommandException {
     for (DumpEntry sample : survey.samples()) {
       writer.probe(sample);
     }
+  }
+
+  public void run(Spool spool) throws CommandException, InterruptedException {
+    Survey survey = survey(spool);
+    if (survey.keys == 0) {
+      return;
+    }
+    probe(survey);
     if (survey.hasLostWrite && overwrite != Overwrite.ALL) {
       newer.read(spool, survey.prefix(), client, cluster);
     }

@@ -62,6 +62,11 @@ final class JsonInput {
     return json.hasToken(token);
   }
 
+  /** Whether the value that has just ended was in no array or object. */
+  boolean isAtTopLevel() {
+    return json.getParsingContext().inRoot();
+  }
+
   void require(JsonToken token, String expected) throws CommandException {
     if (!is(token)) {
       throw error("expected " + expected);

@@ -1,6 +1,7 @@
 package io.quorate.admin.importer;
 
 import io.quorate.client.Revision;
+import io.quorate.command.CommandException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -17,11 +18,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +65,16 @@ public final class Spool implements AutoCloseable {
 
   public Spool(Path directory) {
     this.directory = directory;
+  }
+
+  /** What to report for an {@link UncheckedIOException} of a spool in this directory. */
+  public static CommandException failure(String contents, Path directory) {
+    return CommandException.failed(
+        "cannot keep a temporary copy of "
+            + contents
+            + " in "
+            + directory
+            + "; set TMPDIR to a writable directory with enough space");
   }
 
   /** Where temporary files go. */
@@ -130,46 +146,69 @@ public final class Spool implements AutoCloseable {
   }
 
   public <E extends Exception> void forEach(Visitor<E> visitor) throws E {
-    if (file == null) {
-      for (DumpEntry entry : buffered.values()) {
-        visitor.visit(entry);
-      }
-      return;
+    for (Iterator<DumpEntry> entries = iterator(); entries.hasNext(); ) {
+      visitor.visit(entries.next());
     }
-    spill();
-    merge(file, visitor);
   }
 
-  private <E extends Exception> void merge(FileChannel source, Visitor<E> visitor) throws E {
-    // Of equal keys, that of the latest run comes first.
-    Queue<RunReader> readers =
-        new PriorityQueue<>(
-            Comparator.<RunReader, byte[]>comparing(reader -> reader.key, Arrays::compareUnsigned)
-                .thenComparingLong(reader -> -reader.run.offset()));
-    for (Run run : runs) {
-      RunReader reader = new RunReader(source, run);
-      if (reader.nextKey()) {
-        readers.add(reader);
-      }
+  /** Valid until the next {@link #add}. */
+  public Stream<DumpEntry> stream() {
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(iterator(), Spliterator.ORDERED),
+        /* parallel= */ false);
+  }
+
+  private Iterator<DumpEntry> iterator() {
+    if (file == null) {
+      return buffered.values().iterator();
     }
-    byte[] previous = {};
-    while (!readers.isEmpty()) {
-      RunReader reader = readers.remove();
-      DumpEntry entry = reader.readEntry();
-      if (!Arrays.equals(entry.key(), previous)) {
-        visitor.visit(entry);
-      }
-      previous = entry.key();
-      if (reader.nextKey()) {
-        readers.add(reader);
-      }
-    }
+    spill();
+    return new RunMerge(file, runs);
   }
 
   @Override
   public void close() throws IOException {
     if (file != null) {
       file.close();
+    }
+  }
+
+  private static final class RunMerge implements Iterator<DumpEntry> {
+    /** The runs that have more entries. Of equal keys, that of the latest run comes first. */
+    private final Queue<RunReader> readers =
+        new PriorityQueue<>(
+            Comparator.<RunReader, byte[]>comparing(reader -> reader.key, Arrays::compareUnsigned)
+                .thenComparingLong(reader -> -reader.run.offset()));
+
+    RunMerge(FileChannel file, List<Run> runs) {
+      runs.forEach(run -> advance(new RunReader(file, run)));
+    }
+
+    @Override
+    public boolean hasNext() {
+      return !readers.isEmpty();
+    }
+
+    @Override
+    public DumpEntry next() {
+      DumpEntry latest = take();
+      while (hasNext() && Arrays.equals(readers.element().key, latest.key())) {
+        take();
+      }
+      return latest;
+    }
+
+    private DumpEntry take() {
+      RunReader reader = readers.remove();
+      DumpEntry entry = reader.readEntry();
+      advance(reader);
+      return entry;
+    }
+
+    private void advance(RunReader reader) {
+      if (reader.nextKey()) {
+        readers.add(reader);
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.quorate.command.Formats;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -136,6 +137,15 @@ public final class Tally {
           "warning: "
               + keys(get(Count.DROPPED_FLAGS))
               + " had flags in Consul, which are not imported");
+    }
+  }
+
+  /** For a command that prints no {@link #summary}. */
+  public void warnOfUnusedEntries() {
+    for (Count count : List.of(Count.REPEATED, Count.INVALID)) {
+      if (get(count) > 0) {
+        err.println("warning: skipped " + keys(get(count)) + " " + count.skipReason);
+      }
     }
   }
 

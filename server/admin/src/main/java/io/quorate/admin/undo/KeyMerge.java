@@ -1,5 +1,6 @@
 package io.quorate.admin.undo;
 
+import io.quorate.admin.undo.SortedMerge.Cursor;
 import io.quorate.client.KeyValue;
 import io.quorate.command.CommandException;
 import io.quorate.command.Progress;
@@ -9,8 +10,8 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through earlier keys and a listing of the present ones together. Both are sorted. */
-record KeyMerge(Iterator<KeyValue> present, Progress progress) {
+/** Walks once through wanted keys and a listing of the present ones together. Both are sorted. */
+final class KeyMerge {
   private static final int KEYS_PER_UPDATE = 5_000;
 
   interface Visitor {
@@ -18,23 +19,38 @@ record KeyMerge(Iterator<KeyValue> present, Progress progress) {
     void visit(Key key, @Nullable KeyValue current) throws CommandException, IOException;
   }
 
-  void walk(List<Key> earlier, Visitor visitor) throws CommandException, IOException {
-    int next = 0;
-    for (long listed = 1; present.hasNext(); listed++) {
-      KeyValue entry = present.next();
-      Key key = Key.of(entry.key());
-      for (; next < earlier.size() && earlier.get(next).compareTo(key) <= 0; next++) {
-        if (!earlier.get(next).equals(key)) {
-          visitor.visit(earlier.get(next), null);
-        }
-      }
-      visitor.visit(key, entry);
-      if (listed % KEYS_PER_UPDATE == 0) {
-        progress.update(listed, earlier.size() - next, "keys");
-      }
-    }
-    for (Key key : earlier.subList(next, earlier.size())) {
-      visitor.visit(key, null);
-    }
+  private final Iterator<KeyValue> present;
+  private final Progress progress;
+  private long visited;
+  private long remaining;
+
+  KeyMerge(Iterator<KeyValue> present, Progress progress) {
+    this.present = present;
+    this.progress = progress;
+  }
+
+  void walk(List<Key> wanted, Visitor visitor) throws CommandException, IOException {
+    walk(
+        new Cursor<>(wanted.iterator(), key -> key),
+        wanted.size(),
+        (key, unused, current) -> visitor.visit(key, current));
+  }
+
+  /** As {@link #walk(List, Visitor)}, for this many elements that need not fit in memory. */
+  <T> void walk(Cursor<T> wanted, long count, SortedMerge.Visitor<T, KeyValue> visitor)
+      throws CommandException, IOException {
+    remaining = count;
+    SortedMerge.walk(
+        wanted,
+        new Cursor<>(present, entry -> Key.of(entry.key())),
+        (key, element, current) -> {
+          visitor.visit(key, element, current);
+          if (element != null) {
+            remaining--;
+          }
+          if (++visited % KEYS_PER_UPDATE == 0) {
+            progress.update(visited, remaining, "keys");
+          }
+        });
   }
 }

@@ -13,6 +13,11 @@ public final class MutationFields {
   /** Writes the key, and for a put its value and its lifetime. */
   public static void write(JsonGenerator out, Mutation write) throws IOException {
     out.writeStringField("key", write.key().toString());
+    writeValue(out, write);
+  }
+
+  /** The same without the key. */
+  public static void writeValue(JsonGenerator out, Mutation write) throws IOException {
     byte[] value = write.value();
     if (value == null) {
       return;

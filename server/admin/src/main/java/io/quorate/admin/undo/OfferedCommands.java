@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.ParseResult;
 
-/** The reverts that a command prints, with the options that the user has given that command. */
+/**
+ * The reverts and imports that a command prints, with the options that the user has given that
+ * command.
+ */
 record OfferedCommands(String program, Selection keys, ParseResult given) {
 
   private static final Set<String> NEVER_REPEATED =
@@ -23,7 +26,13 @@ record OfferedCommands(String program, Selection keys, ParseResult given) {
           "--summary",
           "--all-writes",
           "--exact",
-          "--all-keys");
+          "--all-keys",
+          "--prune",
+          "--replace-prefix",
+          "--format",
+          "--etcd-leases",
+          "--skip-invalid-keys",
+          "--dry-run");
 
   /** Shows what going back to this revision would change. */
   private String preview(Revision at) {
@@ -63,6 +72,15 @@ record OfferedCommands(String program, Selection keys, ParseResult given) {
   /** Applies a preview that has seen the writes through this revision. */
   String apply(Revision at, Revision seen) {
     return revert(Set.of(), "--at", at.toString(), "--unchanged-since", seen.toString(), "--yes");
+  }
+
+  /** The same for {@code import --prune} of this file. */
+  String applyImport(String file, Revision seen) {
+    List<String> options =
+        ShellWords.optionsExcept(
+            given, Set.of("--unchanged-since", "--yes", "--json", "--dry-run"));
+    options.addAll(List.of("--unchanged-since", seen.toString(), "--yes"));
+    return ShellWords.command(program, "import", file, options);
   }
 
   String undo(Path file) {

@@ -10,10 +10,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares an earlier state with the present one, and decides what a revert does with each key. */
+/** Compares a wanted state with the present one, and decides what to do with each key. */
 final class Planner {
 
   enum Flag {
@@ -23,7 +24,7 @@ final class Planner {
     EXPIRING
   }
 
-  private final PastState past;
+  private final Predicate<Key> wasLease;
   private final Set<Flag> flags;
   private final Leases leases;
   private final RevertReport report;
@@ -34,16 +35,17 @@ final class Planner {
   private boolean needsExpiring;
 
   /**
+   * @param wasLease whether a key serves as a lease in the wanted state
    * @param report gets the keys that are left as they are, although they differ or may differ
    * @param undo gets each change; null for a preview
    */
   Planner(
-      PastState past,
+      Predicate<Key> wasLease,
       Set<Flag> flags,
       Leases leases,
       RevertReport report,
       @Nullable UndoFile undo) {
-    this.past = past;
+    this.wasLease = wasLease;
     this.flags = flags;
     this.leases = leases;
     this.report = report;
@@ -55,19 +57,32 @@ final class Planner {
    *
    * @param writtenSince the keys with writes after an incomplete state
    */
-  List<Change> plan(KeyMerge merge, Set<Key> writtenSince) throws CommandException, IOException {
+  List<Change> plan(PastState past, KeyMerge merge, Set<Key> writtenSince)
+      throws CommandException, IOException {
     Stream<Key> unknown = writtenSince.stream().filter(key -> !past.entries().containsKey(key));
     merge.walk(
-        Stream.concat(past.entries().keySet().stream(), unknown).sorted().toList(), this::compare);
+        Stream.concat(past.entries().keySet().stream(), unknown).sorted().toList(),
+        (key, current) -> compareWithPast(past, key, current));
     return changes;
   }
 
-  /** Whether the plan leaves a value only because {@link Flag#EXPIRING} is not set. */
-  boolean needsExpiring() {
-    return needsExpiring;
+  /** The same for a complete state, of which only the differences are kept in memory. */
+  List<Change> plan(Mirror.Input input, KeyMerge merge) throws CommandException, IOException {
+    merge.walk(new SortedMerge.Cursor<>(input.puts(), Mutation::key), input.count(), this::compare);
+    return changes;
   }
 
-  private void compare(Key key, @Nullable KeyValue current) throws CommandException, IOException {
+  /** Says so if the plan leaves a value only because {@link Flag#EXPIRING} is not set. */
+  void adviseOnExpiring(RevertSteps steps) throws IOException {
+    if (needsExpiring) {
+      steps.note(
+          "some keys are left because of a time to live; if the prefix has no locks or leases, add"
+              + " --expiring and see the preview");
+    }
+  }
+
+  private void compareWithPast(PastState past, Key key, @Nullable KeyValue current)
+      throws CommandException, IOException {
     if (current != null && flags.contains(Flag.ONLY_MISSING)) {
       return;
     }
@@ -78,7 +93,11 @@ final class Planner {
       }
       return;
     }
-    Mutation target = known == null || known.isDelete() ? null : known;
+    compare(key, known == null || known.isDelete() ? null : known, current);
+  }
+
+  private void compare(Key key, @Nullable Mutation target, @Nullable KeyValue current)
+      throws CommandException, IOException {
     if (isSame(target, current)) {
       return;
     }
@@ -146,6 +165,6 @@ final class Planner {
   private boolean wasLockOrLease(Key key, Attributes then) {
     return then.lease() != null
         || then.graceMillis() != 0
-        || (then.expiresAtMillis() != 0 && past.isKnownLease(key));
+        || (then.expiresAtMillis() != 0 && wasLease.test(key));
   }
 }

@@ -48,36 +48,19 @@ final class RevertCommand extends PastCommand {
       description = MomentParser.FORMS + " (default with a backup file: the file's moment)")
   private @Nullable String at;
 
-  @Option(names = "--yes", description = "write the changes")
-  private boolean yes;
-
   @Option(names = "--exact", description = "revert only the key PREFIX itself")
   private boolean exact;
 
   @Option(names = "--only-missing", description = "only bring back keys that are absent now")
   private boolean onlyMissing;
 
-  @Option(names = "--all-keys", description = "allow an empty PREFIX, which means all keys")
-  private boolean allKeys;
-
-  @Option(
-      names = "--expiring",
-      description =
-          "also create, overwrite and delete keys with a time to live. Only for a prefix without"
-              + " locks and leases")
-  private boolean expiring;
-
-  @Option(
-      names = "--unchanged-since",
-      paramLabel = "REVISION",
-      description = "a key that was written after this revision is a conflict; a preview prints it")
-  private @Nullable String unchangedSince;
+  @Mixin private PlanOptions plan = new PlanOptions();
 
   @Option(
       names = "--undo",
       paramLabel = "FILE",
       description =
-          "undo the revert that has saved this file; --at with --unchanged-since applies only if the file is gone")
+          "undo the revert or the import --prune that has saved this file; --at with --unchanged-since applies only if the file is gone")
   private @Nullable Path undo;
 
   @Mixin private WriteQuorumOptions quorum = new WriteQuorumOptions();
@@ -85,7 +68,7 @@ final class RevertCommand extends PastCommand {
   /** Writes are applied before their lines are printed. */
   @Override
   public int statusWithoutOutput(boolean brokenPipe) {
-    return yes ? ExitStatus.UNKNOWN_OUTCOME : super.statusWithoutOutput(brokenPipe);
+    return plan.isApplied() ? ExitStatus.UNKNOWN_OUTCOME : super.statusWithoutOutput(brokenPipe);
   }
 
   @Override
@@ -100,7 +83,7 @@ final class RevertCommand extends PastCommand {
               terminal,
               keys,
               progress,
-              new RevertReport(printer(terminal), progress),
+              new RevertReport(RevertReport.Subject.REVERT, printer(terminal), progress),
               offered(terminal, keys));
       if (undo == null) {
         return revert(steps, nodes);
@@ -124,7 +107,7 @@ final class RevertCommand extends PastCommand {
           DamagedFileException,
           IOException,
           InterruptedException {
-    Revision previewed = previewRevision();
+    Revision previewed = plan.previewRevision();
     Timeline backup = openBackup();
     backup.warnOfProblems(steps.terminal());
     Moment moment = moment(backup);
@@ -135,8 +118,14 @@ final class RevertCommand extends PastCommand {
     try (var file = new UndoFile(steps.terminal())) {
       Set<Key> writtenSince =
           past.isComplete() ? Set.of() : steps.writtenAfter(past.revision(), now);
-      var planner = new Planner(past, flags(), steps.leases(), steps.report(), yes ? file : null);
-      List<Change> changes = planner.plan(steps.merge(), writtenSince);
+      var planner =
+          new Planner(
+              past::isKnownLease,
+              flags(),
+              steps.leases(),
+              steps.report(),
+              plan.isApplied() ? file : null);
+      List<Change> changes = planner.plan(past, steps.merge(), writtenSince);
       if (previewed != null) {
         // Read after the listing, so that the writes during this command are found too.
         Run latest = openBackup().continuedBy(nodes, steps.keys()).lastRun();
@@ -144,28 +133,19 @@ final class RevertCommand extends PastCommand {
         changes = steps.withoutConflicts(changes, previewed, latest);
       }
       // A second run must not overwrite what others write in between.
-      Revision seen = yes && previewed != null ? previewed : now.end();
-      String next = carryOut(steps, changes, file, steps.offered().apply(past.revision(), seen));
+      Revision seen = plan.isApplied() && previewed != null ? previewed : now.end();
+      String next =
+          steps.carryOut(
+              changes,
+              plan.isApplied() ? file : null,
+              quorum.get(),
+              steps.offered().apply(past.revision(), seen));
       adviseOnLeftKeys(steps, past, planner);
       if (changes.isEmpty() && past.isComplete() && past.entries().isEmpty()) {
         steps.note("no key matched PREFIX at that moment; check its spelling, and --at");
       }
-      return steps.report().finish(yes, past.revision(), next);
+      return steps.report().finish(plan.isApplied(), past.revision(), next);
     }
-  }
-
-  /**
-   * Shows or writes the changes, and returns the command to offer next.
-   *
-   * @param apply the command that writes them
-   */
-  private String carryOut(RevertSteps steps, List<Change> changes, UndoFile file, String apply)
-      throws CommandException, IOException {
-    if (yes) {
-      return steps.apply(changes, file, quorum.get(), apply);
-    }
-    steps.preview(changes);
-    return apply;
   }
 
   /** Never suggests an older moment for the whole prefix, which would lose the newer values. */
@@ -180,17 +160,13 @@ final class RevertCommand extends PastCommand {
                   : "; for the unknown keys, keep --at and add --from with a backup")
               + "; an older backup can supply one key at a time: revert KEY --exact --from BACKUP");
     }
-    if (planner.needsExpiring()) {
-      steps.note(
-          "some keys are left because of a time to live; if the prefix has no locks or leases, add"
-              + " --expiring and see the preview");
-    }
+    planner.adviseOnExpiring(steps);
   }
 
   private void requireOptionsOfUndo() throws CommandException {
-    boolean hasRevisions = at != null && unchangedSince != null;
-    boolean readsHistory = at != null || unchangedSince != null || hasBackup();
-    if (onlyMissing || expiring || (readsHistory && !hasRevisions)) {
+    boolean hasRevisions = at != null && plan.previewRevision() != null;
+    boolean readsHistory = at != null || plan.previewRevision() != null || hasBackup();
+    if (onlyMissing || plan.includesExpiring() || (readsHistory && !hasRevisions)) {
       throw CommandException.badUsage(
           "--undo excludes --only-missing and --expiring, and takes --at, --from and"
               + " --unchanged-since only as a revert has printed them; leave them out");
@@ -201,8 +177,13 @@ final class RevertCommand extends PastCommand {
     List<UndoFile.Entry> saved = UndoFile.read(file);
     String command = steps.offered().undo(file);
     try (var redo = new UndoFile(steps.terminal())) {
-      List<Change> changes = UndoPlanner.plan(saved, steps, yes ? redo : null);
-      return steps.report().finish(yes, null, carryOut(steps, changes, redo, command));
+      List<Change> changes = UndoPlanner.plan(saved, steps, plan.isApplied() ? redo : null);
+      return steps
+          .report()
+          .finish(
+              plan.isApplied(),
+              null,
+              steps.carryOut(changes, plan.isApplied() ? redo : null, quorum.get(), command));
     }
   }
 
@@ -210,21 +191,11 @@ final class RevertCommand extends PastCommand {
     if (prefix.isEmpty() && exact) {
       throw CommandException.badUsage("PREFIX is empty; with --exact, name one key");
     }
-    if (prefix.isEmpty() && !allKeys) {
+    if (prefix.isEmpty() && !plan.allowsAllKeys()) {
       throw CommandException.badUsage(
           "PREFIX is empty; name the keys, or give --all-keys to revert the whole store");
     }
     return new Selection(Key.of(prefix), exact);
-  }
-
-  private @Nullable Revision previewRevision() throws CommandException {
-    String text = unchangedSince;
-    return text == null
-        ? null
-        : Revision.parse(text)
-            .orElseThrow(
-                () ->
-                    CommandException.flag("--unchanged-since", text, "a revision such as 3.1207"));
   }
 
   private Moment moment(Timeline backup) throws CommandException {
@@ -243,7 +214,7 @@ final class RevertCommand extends PastCommand {
     if (onlyMissing) {
       flags.add(Planner.Flag.ONLY_MISSING);
     }
-    if (expiring) {
+    if (plan.includesExpiring()) {
       flags.add(Planner.Flag.EXPIRING);
     }
     return flags;

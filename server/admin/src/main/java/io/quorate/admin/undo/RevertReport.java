@@ -17,6 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class RevertReport {
   private static final int EXCERPT_CHARS = 60;
 
+  /** The command that makes the changes, with its words for the report. */
+  enum Subject {
+    REVERT("revert", "unreverted"),
+    IMPORT("import", "different from the input");
+
+    private final String noun;
+    private final String leftState;
+
+    Subject(String noun, String leftState) {
+      this.noun = noun;
+      this.leftState = leftState;
+    }
+  }
+
+  private final Subject subject;
   private final LinePrinter printer;
   private final Progress progress;
   private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
@@ -24,9 +39,14 @@ final class RevertReport {
   /** The keys that the revert should have changed, and has not. */
   private long left;
 
-  RevertReport(LinePrinter printer, Progress progress) {
+  RevertReport(Subject subject, LinePrinter printer, Progress progress) {
+    this.subject = subject;
     this.printer = printer;
     this.progress = progress;
+  }
+
+  String noun() {
+    return subject.noun;
   }
 
   void add(Change change) throws IOException {
@@ -90,7 +110,7 @@ final class RevertReport {
   /**
    * Prints the summary, and returns the exit status.
    *
-   * @param to the revision that the keys go back to; null for an undo file
+   * @param to the revision that the keys go back to; null for an undo file or an import
    * @param command applies a preview, or undoes the changes; may be empty
    */
   int finish(boolean applied, @Nullable Revision to, String command) throws IOException {
@@ -148,7 +168,8 @@ final class RevertReport {
       text.add(
           (applied ? "incomplete: left " : "would be incomplete: leaves ")
               + keys(left)
-              + " unreverted");
+              + " "
+              + subject.leftState);
     }
     return text.toString();
   }

@@ -22,8 +22,9 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** The steps of one revert that read or write the cluster, and report on it. */
+/** The steps of one revert or {@link Mirror} that read or write the cluster, and report on it. */
 record RevertSteps(
     QuorateClient client,
     Terminal terminal,
@@ -89,10 +90,21 @@ record RevertSteps(
     return unchanged;
   }
 
-  void preview(List<Change> changes) throws IOException {
+  /**
+   * Shows or writes the changes, and returns the command to offer next.
+   *
+   * @param file has what the changes replace; null for a preview
+   * @param apply the command that writes them
+   */
+  String carryOut(List<Change> changes, @Nullable UndoFile file, Quorum quorum, String apply)
+      throws CommandException, IOException {
+    if (file != null) {
+      return apply(changes, file, quorum, apply);
+    }
     for (Change change : changes) {
       report.add(change);
     }
+    return apply;
   }
 
   /**
@@ -101,14 +113,14 @@ record RevertSteps(
    *
    * @param again the command that continues this one
    */
-  String apply(List<Change> changes, UndoFile file, Quorum quorum, String again)
+  private String apply(List<Change> changes, UndoFile file, Quorum quorum, String again)
       throws CommandException, IOException {
     if (changes.isEmpty()) {
       return "";
     }
     Path saved = file.save();
     // Named before the first write, because the command may not reach its end.
-    note("saved what the revert replaces, for: " + offered.undo(saved));
+    note("saved what the " + report.noun() + " replaces, for: " + offered.undo(saved));
     var reporter = new WriteReporter(report, progress, changes.size());
     write(changes, quorum, reporter, again);
     WriteReporter.Span batch = reporter.onlyBatch();
@@ -125,7 +137,9 @@ record RevertSteps(
       }
       throw CommandException.of(
           ExitStatus.UNKNOWN_OUTCOME,
-          "the revert has stopped midway: "
+          "the "
+              + report.noun()
+              + " has stopped midway: "
               + failed.getMessage()
               + Advice.on(failed)
               + "; to finish it: "

@@ -30,7 +30,7 @@ final class DumpParserTest {
   private long nanos;
   private final Tally tally =
       new Tally(new PrintStream(err, true, StandardCharsets.UTF_8), () -> nanos);
-  private DumpParser.Settings settings = new DumpParser.Settings(null, null, false);
+  private DumpParser.Settings settings = new DumpParser.Settings(null, null, false, null, false);
   private Charset charset = StandardCharsets.UTF_8;
 
   private List<DumpEntry> parse(String text) throws IOException, CommandException {
@@ -232,7 +232,7 @@ final class DumpParserTest {
 
   @Test
   void formatCanBeForcedAndInvalidKeysSkipped() throws Exception {
-    settings = new DumpParser.Settings(DumpFormat.OBJECT, null, true);
+    settings = new DumpParser.Settings(DumpFormat.OBJECT, null, true, null, false);
     assertThat(pairs("{'key':'a','value':'b','" + "k".repeat(513) + "':''}"))
         .isEqualTo("key=a value=b");
     assertThat(tally.get(Tally.Count.INVALID)).isOne();

@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** A node in this process, with a client and the commands. */
-final class Store implements AutoCloseable {
+public final class Store implements AutoCloseable {
 
-  record Run(int status, String out, String err) {
+  public record Run(int status, String out, String err) {
 
     /** The words of the command that the last line offers, without the program. */
     String[] offered() {
@@ -44,38 +44,35 @@ final class Store implements AutoCloseable {
   private final EmbeddedNode node;
   private final QuorateClient client;
 
-  Store(Path temporary) {
+  public Store(Path temporary) {
     this(temporary, HISTORY_BYTES);
   }
 
   Store(Path temporary, int historyBytes) {
+    this(temporary, Map.of("BACKLOG_BYTES", Integer.toString(historyBytes)));
+  }
+
+  /** A node with these further variables. */
+  public Store(Path temporary, Map<String, String> settings) {
     int port = LoopbackPort.next();
     this.url = "http://127.0.0.1:" + port;
     this.temporary = temporary;
-    this.node =
-        EmbeddedNode.start(
-            Map.of(
-                "ROLE",
-                "leader",
-                "DATA_DIR",
-                "none",
-                "PORT",
-                Integer.toString(port),
-                "BACKLOG_BYTES",
-                Integer.toString(historyBytes)));
+    Map<String, String> variables = new TreeMap<>(settings);
+    variables.putAll(Map.of("ROLE", "leader", "DATA_DIR", "none", "PORT", Integer.toString(port)));
+    this.node = EmbeddedNode.start(variables);
     this.client = QuorateClient.connect(url);
   }
 
-  String url() {
+  public String url() {
     return url;
   }
 
-  QuorateClient client() {
+  public QuorateClient client() {
     return client;
   }
 
   /** Returns the write's revision. */
-  String put(String key, String value) {
+  public String put(String key, String value) {
     return client.put(key, value).revision().toString();
   }
 
@@ -87,7 +84,7 @@ final class Store implements AutoCloseable {
   }
 
   /** Writes this many keys with a prefix, in batches. */
-  void fill(String prefix, int count, String value) {
+  public void fill(String prefix, int count, String value) {
     for (int from = 0; from < count; from += 500) {
       client.batch(
           IntStream.range(from, Math.min(count, from + 500))
@@ -101,7 +98,7 @@ final class Store implements AutoCloseable {
     return run(run(arguments).offered());
   }
 
-  Map<String, String> values(String prefix) {
+  public Map<String, String> values(String prefix) {
     Map<String, String> values = new TreeMap<>();
     for (KeyValue entry : client.list(prefix)) {
       values.put(entry.key(), entry.text());
@@ -109,18 +106,24 @@ final class Store implements AutoCloseable {
     return values;
   }
 
-  Run run(String... arguments) {
+  public Run run(String... arguments) {
     return run(Map.of("TMPDIR", temporary.toString()), arguments);
   }
 
-  Run run(Map<String, String> directories, String... arguments) {
+  public Run run(Map<String, String> directories, String... arguments) {
+    return run(InputStream.nullInputStream(), directories, arguments);
+  }
+
+  public Run pipe(InputStream input, String... arguments) {
+    return run(input, Map.of("TMPDIR", temporary.toString()), arguments);
+  }
+
+  private Run run(InputStream input, Map<String, String> directories, String... arguments) {
     Map<String, String> variables = new TreeMap<>(directories);
     variables.put("QUORATE_URL", url);
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();
-    var terminal =
-        new Terminal(
-            InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), variables);
+    var terminal = new Terminal(input, out, new PrintStream(err, true, UTF_8), variables);
     int status = CommandRunner.run("help", terminal, arguments);
     return new Run(status, out.toString(UTF_8), err.toString(UTF_8));
   }

@@ -9,6 +9,7 @@ import io.quorate.log.record.RecordCodec;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.UnsecuredStart;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +148,12 @@ public final class SnapshotFile {
   public static Summary read(String name, ReadableByteChannel in, Visitor visitor)
       throws CorruptionException, IOException {
     return new SnapshotFileReader(name, in).readAll(visitor);
+  }
+
+  /** Whether the input begins like a snapshot, which may still be damaged. */
+  public static boolean isSnapshot(InputStream in) throws IOException {
+    byte[] start = in.readNBytes(Long.BYTES);
+    return start.length == Long.BYTES && ByteBuffer.wrap(start).getLong() == MAGIC;
   }
 
   /** Reads and checks only the beginning of a snapshot. */

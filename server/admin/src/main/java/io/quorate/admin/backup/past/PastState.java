@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ public final class PastState {
   /** The selected keys to which some key was attached. */
   private final Set<Key> leases = new HashSet<>();
 
+  /** Receives the writes of the selected keys, oldest first. */
+  private Consumer<Mutation> sink = this::keep;
+
   private Revision revision;
   private String description = "";
   private SnapshotFile.@Nullable Head baseHead;
@@ -48,22 +52,40 @@ public final class PastState {
   /** The state of all selected keys. */
   public static PastState load(Timeline timeline, Moment moment, Selection keys, Progress progress)
       throws CommandException, IOException, InterruptedException {
-    return load(timeline, moment, keys, progress, /* partial= */ false);
+    return load(timeline, moment, keys, progress, /* partial= */ false, null);
+  }
+
+  /**
+   * As {@link #load}, but passes on the puts and deletes instead of keeping them. The last one of
+   * each key is its state. Returns the {@link #description}.
+   */
+  public static String stream(
+      Timeline timeline, Moment moment, Selection keys, Progress progress, Consumer<Mutation> sink)
+      throws CommandException, IOException, InterruptedException {
+    return load(timeline, moment, keys, progress, /* partial= */ false, sink).description;
   }
 
   /** As {@link #load}, but where there is no base, only the keys with a known write. */
   public static PastState loadKnown(
       Timeline timeline, Moment moment, Selection keys, Progress progress)
       throws CommandException, IOException, InterruptedException {
-    return load(timeline, moment, keys, progress, /* partial= */ true);
+    return load(timeline, moment, keys, progress, /* partial= */ true, null);
   }
 
   private static PastState load(
-      Timeline timeline, Moment moment, Selection keys, Progress progress, boolean partial)
+      Timeline timeline,
+      Moment moment,
+      Selection keys,
+      Progress progress,
+      boolean partial,
+      @Nullable Consumer<Mutation> sink)
       throws CommandException, IOException, InterruptedException {
     try {
       Target target = Target.find(timeline, moment, partial);
       var state = new PastState(target, keys);
+      if (sink != null) {
+        state.sink = sink;
+      }
       state.replay(progress);
       state.description = state.describe(target, moment);
       return state;
@@ -135,11 +157,15 @@ public final class PastState {
       leases.add(lease);
     }
     if (keys.contains(mutation.key())) {
-      // A put alone would keep the earlier mutation's key in memory, beside the new one's.
-      entries.remove(mutation.key());
-      if (!mutation.isDelete() || !complete) {
-        entries.put(mutation.key(), mutation);
-      }
+      sink.accept(mutation);
+    }
+  }
+
+  private void keep(Mutation mutation) {
+    // A put alone would keep the earlier mutation's key in memory, beside the new one's.
+    entries.remove(mutation.key());
+    if (!mutation.isDelete() || !complete) {
+      entries.put(mutation.key(), mutation);
     }
   }
 
