@@ -11,6 +11,7 @@ import io.quorate.command.ExitStatus;
 import io.quorate.command.Formats;
 import io.quorate.command.Terminal;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -104,13 +105,21 @@ final class ListCommand extends ClientCommand {
       if (json.isSet()) {
         terminal.printJson(out -> Formats.writeEntry(out, entry, values));
       } else {
-        terminal.println(
-            Formats.escaped(entry.key()) + (values ? "\t" + Formats.escaped(entry.value()) : ""));
+        printLine(terminal.out(), entry);
       }
     }
     for (String rest : prefixes) {
       printPrefix(terminal, rest);
     }
+  }
+
+  private void printLine(OutputStream out, KeyValue entry) throws IOException {
+    Formats.writeEscaped(out, entry.key().getBytes(StandardCharsets.UTF_8));
+    if (values) {
+      out.write('\t');
+      Formats.writeEscaped(out, entry.value());
+    }
+    out.write('\n');
   }
 
   private boolean precedes(String one, String other) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Revision;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -27,20 +28,51 @@ public final class Formats {
    * reads them.
    */
   public static String escaped(String text) {
+    int special = nextSpecial(text, 0);
+    if (special == text.length()) {
+      return text;
+    }
     StringBuilder cell = new StringBuilder();
-    for (int c : text.codePoints().toArray()) {
-      switch (c) {
-        case '\\' -> cell.append("\\\\");
-        case '\n' -> cell.append("\\n");
-        case '\t' -> cell.append("\\t");
-        default ->
-            cell.append(
-                Character.isISOControl(c)
-                    ? hex(Character.toString(c).getBytes(StandardCharsets.UTF_8))
-                    : Character.toString(c));
+    int copied = 0;
+    for (; special < text.length(); special = nextSpecial(text, copied)) {
+      cell.append(text, copied, special).append(escape(text.charAt(special)));
+      copied = special + 1;
+    }
+    return cell.append(text, copied, special).toString();
+  }
+
+  /** The index of the next character that needs an escape, or the text's length. */
+  private static int nextSpecial(String text, int from) {
+    for (int i = from; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == '\\' || Character.isISOControl(c)) {
+        return i;
       }
     }
-    return cell.toString();
+    return text.length();
+  }
+
+  private static String escape(char special) {
+    return switch (special) {
+      case '\\' -> "\\\\";
+      case '\n' -> "\\n";
+      case '\t' -> "\\t";
+      default -> hex(String.valueOf(special).getBytes(StandardCharsets.UTF_8));
+    };
+  }
+
+  /** Writes what {@link #escaped(byte[])} returns, without decoding plain ASCII. */
+  public static void writeEscaped(OutputStream out, byte[] value) throws IOException {
+    out.write(isPlainAscii(value) ? value : escaped(value).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static boolean isPlainAscii(byte[] bytes) {
+    for (byte b : bytes) {
+      if (b < ' ' || b > '~' || b == '\\') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** As {@link #escaped(String)}. All bytes of a value that is not UTF-8 are escaped. */
@@ -117,6 +149,11 @@ public final class Formats {
   }
 
   private static @Nullable String utf8(byte[] bytes) {
+    // This constructor is much faster than a decoder, but replaces what is not UTF-8.
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    if (text.indexOf('\ufffd') < 0) {
+      return text;
+    }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException binary) {

@@ -1,0 +1,35 @@
+package io.quorate.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+final class FormatsTest {
+  private static String written(byte[] value) throws IOException {
+    var out = new ByteArrayOutputStream();
+    Formats.writeEscaped(out, value);
+    return out.toString(UTF_8);
+  }
+
+  private static String written(String text) throws IOException {
+    return written(text.getBytes(UTF_8));
+  }
+
+  @Test
+  void onlyBackslashesAndControlCharactersOfTextAreEscaped() throws IOException {
+    assertThat(written("")).isEmpty();
+    assertThat(written(" plain~")).isEqualTo(" plain~");
+    assertThat(written("\\a\n\tb")).isEqualTo("\\\\a\\n\\tb");
+    assertThat(written("a\u007f")).isEqualTo("a\\x7f");
+    assertThat(written("\u00fc\u0085\ud83d\ude00")).isEqualTo("\u00fc\\xc2\\x85\ud83d\ude00");
+  }
+
+  @Test
+  void replacementCharacterIsTextButInvalidBytesAreNot() throws IOException {
+    assertThat(written("a\ufffd")).isEqualTo("a\ufffd");
+    assertThat(written(new byte[] {'a', -1})).isEqualTo("\\x61\\xff");
+  }
+}
