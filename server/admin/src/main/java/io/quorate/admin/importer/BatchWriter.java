@@ -7,18 +7,29 @@ import io.quorate.client.Quorum;
 import io.quorate.client.RejectedException;
 import io.quorate.client.Revision;
 import io.quorate.client.UnknownOutcomeException;
+import io.quorate.client.http.Threads;
 import io.quorate.command.Advice;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes entries with distinct keys in batches that the cluster accepts. */
+/**
+ * Writes entries with distinct keys in batches that the cluster accepts. Each request has a thread
+ * of its own, but only the caller's thread handles the responses.
+ */
 final class BatchWriter {
   private static final int MAX_ITEMS = 1_000;
   private static final int ITEM_OVERHEAD_BYTES = 90;
+
+  /** One batch is encoded while the cluster fsyncs another. */
+  private static final int MAX_IN_FLIGHT = 2;
 
   /**
    * An entry to write.
@@ -28,12 +39,18 @@ final class BatchWriter {
    */
   private record Item(DumpEntry entry, @Nullable Revision expected) {}
 
+  private record Sent(List<Item> items, CompletableFuture<Void> response) {}
+
   private final QuorateClient client;
   private final Quorum quorum;
   private final ReplacedValues replaced;
   private final Tally tally;
   private final List<Item> pending = new ArrayList<>();
+  private final Queue<Sent> inFlight = new ArrayDeque<>();
   private int pendingBytes;
+
+  /** Until then batches go one at a time, so that a refusal of the first means no change. */
+  private boolean hasWritten;
 
   /** Shrinks when a node or a proxy refuses a batch as too large. */
   private int maxBytes = 256 << 10;
@@ -48,12 +65,12 @@ final class BatchWriter {
   /** Writes the entry if its key has the {@linkplain Item expected} revision. */
   void add(DumpEntry entry, @Nullable Revision expected) throws CommandException {
     if (pendingBytes + itemBytes(entry) > maxBytes) {
-      flush();
+      sendPending();
     }
     pending.add(new Item(entry, expected));
     pendingBytes += itemBytes(entry);
     if (pending.size() == MAX_ITEMS || pendingBytes >= maxBytes) {
-      flush();
+      sendPending();
     }
   }
 
@@ -65,13 +82,42 @@ final class BatchWriter {
         + entry.value().length / 3 * 4;
   }
 
+  /** Returns once all added entries are written. */
   void flush() throws CommandException {
-    write(pending);
+    sendPending();
+    awaitAllBut(0);
+  }
+
+  /** After a failure, waits for the other batches and counts those that were written. */
+  void abandon() {
+    for (Sent sent = inFlight.poll(); sent != null; sent = inFlight.poll()) {
+      if (sent.response().handle((unused, failure) -> failure == null).join()) {
+        sent.items().forEach(item -> tally.onWritten(item.entry()));
+      }
+    }
+  }
+
+  private void sendPending() throws CommandException {
+    if (pending.isEmpty()) {
+      return;
+    }
+    awaitAllBut(MAX_IN_FLIGHT - 1);
+    inFlight.add(send(pending));
+    // A large value is not held in memory beside the next one.
+    if (!hasWritten || pendingBytes > maxBytes) {
+      awaitAllBut(0);
+    }
     pending.clear();
     pendingBytes = 0;
   }
 
-  private void write(List<Item> items) throws CommandException {
+  private void awaitAllBut(int batches) throws CommandException {
+    while (inFlight.size() > batches) {
+      await(inFlight.remove());
+    }
+  }
+
+  private Sent send(List<Item> items) {
     long now = System.currentTimeMillis();
     List<Item> live = new ArrayList<>();
     for (Item item : items) {
@@ -83,13 +129,38 @@ final class BatchWriter {
       }
     }
     List<Operation> operations = live.stream().map(item -> toOperation(item, now)).toList();
+    return new Sent(
+        live,
+        CompletableFuture.runAsync(
+            () -> request(operations), task -> Threads.daemon("import", task).start()));
+  }
+
+  private void request(List<Operation> operations) {
+    if (operations.size() == 1) {
+      // The largest values fit only without JSON and Base64.
+      client.write(operations.get(0), quorum);
+    } else if (!operations.isEmpty()) {
+      client.batch(operations, quorum);
+    }
+  }
+
+  /** Throws what the request has thrown. */
+  private static void join(CompletableFuture<Void> response) {
     try {
-      if (operations.size() == 1) {
-        // The largest values fit only without JSON and Base64.
-        client.write(operations.get(0), quorum);
-      } else if (!operations.isEmpty()) {
-        client.batch(operations, quorum);
+      response.join();
+    } catch (CompletionException wrapped) {
+      if (wrapped.getCause() instanceof Error error) {
+        throw error;
       }
+      throw wrapped.getCause() instanceof RuntimeException failure ? failure : wrapped;
+    }
+  }
+
+  private void await(Sent sent) throws CommandException {
+    List<Item> live = sent.items();
+    try {
+      join(sent.response());
+      hasWritten |= !live.isEmpty();
       live.forEach(item -> tally.onWritten(item.entry()));
     } catch (ConditionFailedException failed) {
       DumpEntry skipped = live.remove(failed.index()).entry();
@@ -118,8 +189,8 @@ final class BatchWriter {
    * Halving isolates a refused entry, and avoids resending all others for each failed condition.
    */
   private void writeHalves(List<Item> items) throws CommandException {
-    write(items.subList(0, items.size() / 2));
-    write(items.subList(items.size() / 2, items.size()));
+    await(send(items.subList(0, items.size() / 2)));
+    await(send(items.subList(items.size() / 2, items.size())));
   }
 
   private static Operation toOperation(Item item, long nowMillis) {

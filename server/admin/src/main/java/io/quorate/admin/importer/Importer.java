@@ -128,6 +128,7 @@ public final class Importer {
         write(spool, survey, DumpEntry::isLeased);
       }
     } catch (CommandException | QuorateException | UncheckedIOException failed) {
+      writer.abandon();
       long imported = tally.get(Tally.Count.IMPORTED) + tally.get(Tally.Count.DELETED);
       if (dryRun || imported == 0) {
         throw failed;

@@ -90,11 +90,12 @@ final class JsonInput {
   }
 
   byte[] utf8(String text) throws CommandException {
-    // An escape can spell half of a surrogate pair, which getBytes would replace with '?'.
-    if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+    // An escape can spell half of a surrogate pair, which getBytes replaces with '?'.
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
       throw error(NOT_UNICODE);
     }
-    return limited(text.getBytes(StandardCharsets.UTF_8));
+    return limited(bytes);
   }
 
   byte[] base64() throws IOException, CommandException {

@@ -5,13 +5,14 @@ import io.quorate.command.CommandException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,12 +21,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -34,29 +33,40 @@ import org.jspecify.annotations.Nullable;
  * Holds entries, and returns the last one of each key in byte order. An import thus reads its input
  * only once: it may be a pipe, and cannot change between the check and the writes.
  *
- * <p>This is an external merge sort. Each megabyte of entries becomes a sorted run in one temporary
- * file, whose failures are thrown as {@link UncheckedIOException}. A run is a sequence of:
+ * <p>This is an external merge sort. Each megabyte of entries is sorted and appended to one
+ * temporary file, whose failures are thrown as {@link UncheckedIOException}. It begins a new run
+ * unless it continues the last one, so sorted input needs no merge. A run is a sequence of:
  *
  * <pre>
- * key length (2 bytes), key, value length (4), value, expiry (8), grace (8), lease (writeUTF),
- * deleted (1), lost revision (1, and 16 if there is one), line (4)
+ * key length (2 bytes), key, value length (4), lease length (2), expiry (8), grace (8), line (4),
+ * flags (1: deleted, 2: has a lost revision), value, lease, lost revision (16, if there is one)
  * </pre>
  */
 public final class Spool implements AutoCloseable {
   private static final int RUN_BYTES = 1 << 20;
   private static final int ENTRY_OVERHEAD_BYTES = 128;
-  private static final int READ_BUFFER_BYTES = 2 << 10;
+  private static final int MIN_BUFFER_BYTES = 2 << 10;
+  private static final int MAX_BUFFER_BYTES = 64 << 10;
+  private static final int FIXED_FIELDS_BYTES = 27;
+  private static final int DELETED = 1;
+  private static final int HAS_REVISION = 2;
 
   /** Receives the entries, and may fail with an {@code E}. */
   public interface Visitor<E extends Exception> {
     void visit(DumpEntry entry) throws E;
   }
 
-  private record Run(long offset, int entries) {}
+  private record Run(long offset, long entries) {}
 
   private final Path directory;
   private final List<Run> runs = new ArrayList<>();
-  private final Map<byte[], DumpEntry> buffered = new TreeMap<>(Arrays::compareUnsigned);
+
+  /** Of equal keys, the latest entry comes last. */
+  private final List<DumpEntry> buffered = new ArrayList<>();
+
+  /** The last key of the last run. */
+  private byte[] lastKey = {};
+
   private long bufferedBytes;
   private long added;
 
@@ -95,7 +105,7 @@ public final class Spool implements AutoCloseable {
     if (bufferedBytes >= RUN_BYTES) {
       spill();
     }
-    buffered.put(entry.key(), entry);
+    buffered.add(entry);
     bufferedBytes +=
         ENTRY_OVERHEAD_BYTES
             + entry.key().length
@@ -109,39 +119,64 @@ public final class Spool implements AutoCloseable {
     return added;
   }
 
+  /** The last buffered entry of each key, in byte order. */
+  private List<DumpEntry> sortBuffered() {
+    buffered.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
+    List<DumpEntry> latest = new ArrayList<>(buffered.size());
+    for (int i = 0; i < buffered.size(); i++) {
+      DumpEntry entry = buffered.get(i);
+      if (i + 1 == buffered.size() || !Arrays.equals(entry.key(), buffered.get(i + 1).key())) {
+        latest.add(entry);
+      }
+    }
+    return latest;
+  }
+
   private void spill() {
+    List<DumpEntry> sorted = sortBuffered();
     try {
       if (file == null) {
         file = createFile(directory);
       }
-      runs.add(new Run(file.position(), buffered.size()));
-      var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
-      for (DumpEntry entry : buffered.values()) {
-        out.writeShort(entry.key().length);
-        out.write(entry.key());
-        out.writeInt(entry.value().length);
-        out.write(entry.value());
-        out.writeLong(entry.expiresAtMillis());
-        out.writeLong(entry.graceMillis());
-        out.writeUTF(entry.lease());
-        out.writeBoolean(entry.deleted());
-        writeRevision(out, entry.lostRevision());
-        out.writeInt(entry.line());
+      boolean continues =
+          !runs.isEmpty() && Arrays.compareUnsigned(lastKey, sorted.get(0).key()) < 0;
+      Run run = continues ? runs.remove(runs.size() - 1) : new Run(file.position(), 0);
+      runs.add(new Run(run.offset(), run.entries() + sorted.size()));
+      var out = new BufferedOutputStream(Channels.newOutputStream(file), MAX_BUFFER_BYTES);
+      for (DumpEntry entry : sorted) {
+        write(out, entry);
       }
       out.flush();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+    lastKey = sorted.get(sorted.size() - 1).key();
     buffered.clear();
     bufferedBytes = 0;
   }
 
-  private static void writeRevision(DataOutputStream out, @Nullable Revision revision)
-      throws IOException {
-    out.writeBoolean(revision != null);
-    if (revision != null) {
-      out.writeLong(revision.epoch());
-      out.writeLong(revision.version());
+  private static void write(OutputStream out, DumpEntry entry) throws IOException {
+    byte[] lease = entry.lease().getBytes(StandardCharsets.UTF_8);
+    Revision lost = entry.lostRevision();
+    out.write(
+        ByteBuffer.allocate(Short.BYTES + entry.key().length + FIXED_FIELDS_BYTES)
+            .putShort((short) entry.key().length)
+            .put(entry.key())
+            .putInt(entry.value().length)
+            .putShort((short) lease.length)
+            .putLong(entry.expiresAtMillis())
+            .putLong(entry.graceMillis())
+            .putInt(entry.line())
+            .put((byte) ((entry.deleted() ? DELETED : 0) | (lost == null ? 0 : HAS_REVISION)))
+            .array());
+    out.write(entry.value());
+    out.write(lease);
+    if (lost != null) {
+      out.write(
+          ByteBuffer.allocate(2 * Long.BYTES)
+              .putLong(lost.epoch())
+              .putLong(lost.version())
+              .array());
     }
   }
 
@@ -160,9 +195,11 @@ public final class Spool implements AutoCloseable {
 
   private Iterator<DumpEntry> iterator() {
     if (file == null) {
-      return buffered.values().iterator();
+      return sortBuffered().iterator();
     }
-    spill();
+    if (!buffered.isEmpty()) {
+      spill();
+    }
     return new RunMerge(file, runs);
   }
 
@@ -181,7 +218,8 @@ public final class Spool implements AutoCloseable {
                 .thenComparingLong(reader -> -reader.run.offset()));
 
     RunMerge(FileChannel file, List<Run> runs) {
-      runs.forEach(run -> advance(new RunReader(file, run)));
+      int bufferBytes = Math.max(MIN_BUFFER_BYTES, MAX_BUFFER_BYTES / runs.size());
+      runs.forEach(run -> advance(new RunReader(file, run, bufferBytes)));
     }
 
     @Override
@@ -217,13 +255,13 @@ public final class Spool implements AutoCloseable {
     final Run run;
     byte[] key = {};
     private final DataInputStream in;
-    private int keysRead;
+    private long keysRead;
 
-    RunReader(FileChannel file, Run run) {
+    RunReader(FileChannel file, Run run, int bufferBytes) {
       this.run = run;
       this.in =
           new DataInputStream(
-              new BufferedInputStream(new PositionedStream(file, run.offset()), READ_BUFFER_BYTES));
+              new BufferedInputStream(new PositionedStream(file, run.offset()), bufferBytes));
     }
 
     boolean nextKey() {
@@ -241,15 +279,17 @@ public final class Spool implements AutoCloseable {
 
     DumpEntry readEntry() {
       try {
+        ByteBuffer fields = ByteBuffer.wrap(readBytes(FIXED_FIELDS_BYTES));
+        byte[] value = readBytes(fields.getInt());
+        String lease = new String(readBytes(fields.getShort()), StandardCharsets.UTF_8);
+        long expiresAtMillis = fields.getLong();
+        long graceMillis = fields.getLong();
+        int line = fields.getInt();
+        byte flags = fields.get();
+        Revision lost =
+            (flags & HAS_REVISION) == 0 ? null : new Revision(in.readLong(), in.readLong());
         return new DumpEntry(
-            key,
-            readBytes(in.readInt()),
-            in.readLong(),
-            in.readLong(),
-            in.readUTF(),
-            in.readBoolean(),
-            in.readBoolean() ? new Revision(in.readLong(), in.readLong()) : null,
-            in.readInt());
+            key, value, expiresAtMillis, graceMillis, lease, (flags & DELETED) != 0, lost, line);
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }
