@@ -27,6 +27,9 @@ public final class CommandRunner {
    * @param defaultCommand runs if the arguments name no command
    */
   public static void runAndExit(String program, String defaultCommand, String[] arguments) {
+    if (defaultCommand.equals("help")) {
+      Preloader.start();
+    }
     // Registering converters for types that no command uses takes a noticeable time.
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     Map<String, String> variables = new HashMap<>(System.getenv());

@@ -5,6 +5,7 @@ import io.quorate.client.Revision;
 import java.time.Duration;
 import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
@@ -54,15 +55,19 @@ final class CommandTree {
   }
 
   private static <T> void register(CommandLine line, Class<T> type, Function<String, T> parser) {
-    line.registerConverter(
-        type,
-        text -> {
-          try {
-            return parser.apply(text);
-          } catch (IllegalArgumentException invalid) {
-            throw new TypeConversionException(String.valueOf(invalid.getMessage()));
-          }
-        });
+    line.registerConverter(type, new Converter<>(parser));
+  }
+
+  /** Not a lambda, which would keep all of picocli's converters out of Java 17's class cache. */
+  private record Converter<T>(Function<String, T> parser) implements ITypeConverter<T> {
+    @Override
+    public T convert(String text) {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
+      }
+    }
   }
 
   private static String intact(String text) {

@@ -44,10 +44,11 @@ public final class Job implements AutoCloseable {
   private final Watchdog watchdog;
   private final SignalRelay relay;
 
-  /** Prepares the job, so that none of the lease is spent on that. */
+  /** Prepares the job. The watchdog starts in the background, while the caller takes the lease. */
   public Job(List<String> arguments, Duration ttl) throws IOException, InterruptedException {
     this.ttl = ttl;
     String tag = ProcessTree.newTag();
+    watchdog = new Watchdog(tag, ttl.dividedBy(GRACE_DIVISOR));
     arguments.forEach(argument -> command.add(CallerContext.resolveDescriptor(argument)));
     // A wrapper's failure to start the program would look like the program's own status.
     tagged = Programs.exists(command.get(0)) && command.addAll(0, ProcessTree.tagger(tag));
@@ -56,7 +57,6 @@ public final class Job implements AutoCloseable {
       command.addAll(0, Programs.wrapper("env", "--default-signal=QUIT"));
     }
     tree = new ProcessTree(tag);
-    watchdog = new Watchdog(tag, ttl.dividedBy(GRACE_DIVISOR));
     relay = new SignalRelay();
   }
 
@@ -73,6 +73,7 @@ public final class Job implements AutoCloseable {
     ProcessBuilder builder = Launcher.builder(command).inheritIO();
     CallerContext.restore(builder.environment());
     builder.environment().putAll(variables);
+    watchdog.awaitReady();
     if (!renew(0, lease.get())) {
       return new Stopped(true);
     }

@@ -1,10 +1,8 @@
 package io.quorate.cli.job;
 
 import java.io.IOException;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,18 +45,18 @@ final class SignalRelay implements AutoCloseable {
       try {
         Class<?> type = Class.forName("sun.misc.Signal");
         Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
-        Consumer<Object> handler = unused -> listener.accept(signal);
-        MethodHandle accept =
-            MethodHandles.publicLookup()
-                .findVirtual(
-                    Consumer.class, "accept", MethodType.methodType(void.class, Object.class));
+        // Only the interface's one method is ever called.
+        InvocationHandler onSignal =
+            (proxy, method, arguments) -> {
+              listener.accept(signal);
+              return null;
+            };
+        Object handler =
+            Proxy.newProxyInstance(
+                SignalRelay.class.getClassLoader(), new Class<?>[] {handlerType}, onSignal);
         Object named = type.getConstructor(String.class).newInstance(signal.name());
         STATUSES.put(signal, 128 + (int) type.getMethod("getNumber").invoke(named));
-        type.getMethod("handle", type, handlerType)
-            .invoke(
-                null,
-                named,
-                MethodHandleProxies.asInterfaceInstance(handlerType, accept.bindTo(handler)));
+        type.getMethod("handle", type, handlerType).invoke(null, named, handler);
       } catch (ReflectiveOperationException unsupported) {
         // The system lacks the signal, or the signal ends this JVM and the watchdog stops the job.
       }

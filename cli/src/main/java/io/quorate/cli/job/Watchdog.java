@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * <p>Its input is a stream of heartbeats, each two big-endian longs. The end of the input ends the
  * lease. It writes a zero byte when it is ready, and another before it stops the job.
  */
-final class Watchdog implements AutoCloseable {
+public final class Watchdog implements AutoCloseable {
   /** The job's process ID, or 0 before it has started, and what remains of the lease. */
   private record Heartbeat(long pid, long remainingNanos) {}
 
   private final Process process;
 
-  /** Starts the watchdog, and waits until it is ready. */
+  /** Starts the watchdog, which must not be used before {@link #awaitReady}. */
   Watchdog(String tag, Duration grace) throws IOException, InterruptedException {
     // In its own session, the watchdog outlives a SIGKILL to the process group.
     List<String> command = new ArrayList<>(Programs.wrapper("setsid"));
@@ -37,6 +37,10 @@ final class Watchdog implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx64m", "-Xmn2m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-XX:-UsePerfData", "-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
+    String classCache = System.getProperty("quorate.classCache", "");
+    if (!classCache.isEmpty()) {
+      command.add(classCache);
+    }
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(
         List.of(Watchdog.class.getName(), tag, Long.toString(TimeUnit.NANOSECONDS.convert(grace))));
@@ -44,8 +48,10 @@ final class Watchdog implements AutoCloseable {
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(builder.environment()::remove);
     process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  }
+
+  void awaitReady() throws IOException {
     if (process.getInputStream().read() != 0) {
-      process.destroyForcibly();
       throw new IOException("the watchdog cannot start; check the limits on memory and processes");
     }
   }
@@ -71,6 +77,11 @@ final class Watchdog implements AutoCloseable {
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();
+  }
+
+  /** Loads the watchdog's classes for a class cache. Standard input must be empty. */
+  public static void rehearse() throws InterruptedException {
+    main(new String[] {ProcessTree.newTag(), "0"});
   }
 
   /** The arguments are the job's tag, and the nanoseconds from SIGTERM to SIGKILL. */

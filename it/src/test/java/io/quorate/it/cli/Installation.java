@@ -22,7 +22,12 @@ public final class Installation {
   private final Path home;
   private final Map<String, String> variables = new HashMap<>(Access.commandEnvironment());
 
+  /** Its commands get no class cache, whose training takes longer than most tests. */
   public Installation(Path directory) throws IOException {
+    this(directory, /* trainsCommands= */ false);
+  }
+
+  Installation(Path directory, boolean trainsCommands) throws IOException {
     this.directory = directory;
     Path unpacked = Files.createDirectory(directory.resolve("my programs"));
     Command.output(
@@ -33,6 +38,9 @@ public final class Installation {
             "-C",
             unpacked.toString()));
     home = unpacked.resolve(NAME);
+    if (!trainsCommands) {
+      Files.writeString(home.resolve("lib/train-commands"), "");
+    }
     Path bin = Files.createDirectory(directory.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("quorate"), home.resolve("bin/quorate"));
     variables.put("PATH", bin + ":" + System.getenv("PATH"));

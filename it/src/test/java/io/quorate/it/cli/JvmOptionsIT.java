@@ -120,7 +120,7 @@ final class JvmOptionsIT {
   void classCacheIsMadeOnceForEachJarAndOnlyWhereNobodyElseCanWrite() throws IOException {
     Files.writeString(quorate.home().resolve("lib/train"), "echo \"$1\"");
     String cache =
-        "sh \"$LIB/class-cache\" \"$JAVA_HOME/bin/java\" \"$LIB/node.options\" \"$LIB/quorate.jar\" ";
+        "sh \"$LIB/class-cache\" nodes \"$JAVA_HOME/bin/java\" \"$LIB/quorate.jar\" \"$LIB/node.options\" ";
     assertThat(quorate.output(cache)).contains("preparing");
     assertThat(quorate.output(cache)).contains("quorate.jar.cache/").doesNotContain("preparing");
     assertThat(quorate.output("echo >>\"$LIB/quorate.jar\"; " + cache)).contains("preparing");
