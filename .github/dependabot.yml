@@ -13,7 +13,7 @@ updates:
       - dependency-name: com.google.errorprone:error_prone_core
       - dependency-name: com.google.googlejavaformat:google-java-format
   - package-ecosystem: npm
-    directory: /typescript
+    directories: [/typescript, /docs/site]
     schedule:
       interval: monthly
   - package-ecosystem: docker

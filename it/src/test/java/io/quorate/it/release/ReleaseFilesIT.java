@@ -250,6 +250,15 @@ final class ReleaseFilesIT {
   }
 
   @Test
+  void siteHasThePagesAndTheReports() {
+    assertThat(shell.output("unzip -Z1 \"$RELEASE/$NAME-site.zip\"").lines())
+        .contains(
+            NAME + "-site/index.html",
+            NAME + "-site/http.html",
+            NAME + "-site/charts/published/closed/report.html");
+  }
+
+  @Test
   void componentListNamesTheBundledLibrariesButNoneOfTheTests() throws IOException {
     JsonNode list = new ObjectMapper().readTree(release.resolve(NAME + ".cdx.json").toFile());
 

@@ -34,7 +34,10 @@ final class VersionIT {
     String changed = shell.output(".ci/version 98.7.6");
 
     assertThat(shell.output(".ci/version")).isEqualTo("98.7.6");
-    assertThat(shell.output("git grep -IFw $VERSION -- ':!*/published/*'").lines())
+    assertThat(
+            shell
+                .output("git grep -IFw $VERSION -- ':!*/published/*' ':!docs/site/package*.json'")
+                .lines())
         .as(
             "only the history of releases, and libraries with the same number, keep the old version")
         .allMatch(

@@ -1,0 +1,72 @@
+// The search. A table row that begins with code defines a name, and is a search result of its own.
+import GithubSlugger from "github-slugger";
+import type { DefaultTheme, MarkdownRenderer } from "vitepress";
+
+const DEFINITION = /<tr id="([^"]+)">\s*<td[^>]*>(.*?)<\/td>(.*?)<\/tr>/gs;
+
+/** Gives each definition an anchor. */
+export function definitionAnchors(markdown: MarkdownRenderer): void {
+  markdown.core.ruler.push("definition-anchors", ({ tokens }) => {
+    const anchors = new GithubSlugger();
+    tokens.forEach((row, at) => {
+      const first = tokens[at + 2]?.children?.[0];
+      if (row.type === "tr_open" && tokens[at + 1]?.type === "td_open" && first?.type === "code_inline") {
+        row.attrSet("id", anchors.slug(`def-${first.content.replace(/^-+/, "")}`));
+      }
+    });
+  });
+}
+
+/** VitePress indexes what lies between two headings. So each definition becomes a heading at the end of its section. */
+function withDefinitionsAsSections(html: string): string {
+  return html
+    .split(/(?=<h\d)/)
+    .map((section) => {
+      const level = Number(/^<h(\d)/.exec(section)?.[1]) + 1;
+      const definitions = [...section.matchAll(DEFINITION)].map(
+        ([, anchor, name = "", meaning]) =>
+          `<h${level}>${name.replace(/<[^>]*>/g, "")}<a href="#${anchor}"></a></h${level}>${meaning}`,
+      );
+      return section.replace(DEFINITION, "") + definitions.join("");
+    })
+    .join("");
+}
+
+// VitePress sends the source of the functions in miniSearch to the browser, so they can use nothing else in this file.
+export const search: NonNullable<DefaultTheme.Config["search"]> = {
+  provider: "local",
+  options: {
+    detailedView: false,
+    _render: (source, environment, markdown) => withDefinitionsAsSections(markdown.render(source, environment)),
+    miniSearch: {
+      options: {
+        // A name such as --min-free or MAX_WATCHES is found by each of its words, and as a whole. The whole name gets
+        // a leading dot, so that a search for its first word does not count as a search for the name.
+        tokenize: (text) =>
+          (text.match(/[\p{L}\p{N}_-]+/gu) ?? []).flatMap((name) =>
+            /[_-]/.test(name) ? [`.${name}`, ...name.split(/[_-]/)].filter(Boolean) : [name],
+          ),
+      },
+      searchOptions: {
+        combineWith: "AND",
+        fuzzy: 0.15,
+        boostDocument: (id: string, term, stored) => {
+          if (/\/(internals\/|src\/|docker\/README|DESIGN|CONTRIBUTING|CHANGELOG|measuring)/.test(id)) {
+            return 0.02;
+          }
+          if (!id.includes("#def-")) {
+            // A section without parents is the beginning of a page.
+            return Array.isArray(stored?.titles) && stored.titles.length === 0 ? 3 : 1;
+          }
+          // A definition comes first for its whole name, and after the sections for any other word.
+          const isExact = String(stored?.title).toLowerCase().split(" ")[0] === term.replace(".", "");
+          const isReference = /\/reference\/(errors|configuration|command-line|metrics)\./.test(id);
+          if (isExact && isReference) {
+            return 30;
+          }
+          return isExact && !id.includes("/http.") ? 0.7 : 0.2;
+        },
+      },
+    },
+  },
+};
