@@ -42,6 +42,7 @@ import io.quorate.replication.export.StateExport;
 import io.quorate.replication.watch.Watches;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -509,7 +510,12 @@ public final class NodeDriver {
         tolerance,
         core.role() instanceof CandidateRole candidate ? candidate.handle().preVoteStatus() : null,
         clusterId(),
-        slots.limit() > 0);
+        slots.limit() > 0,
+        serving != null && isDurable()
+            ? state
+                .epochState()
+                .unbrokenLineage(state.lastVersion(), state.clusterIdentity().get().firstEpoch())
+            : List.of());
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {

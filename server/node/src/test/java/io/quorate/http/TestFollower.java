@@ -144,7 +144,8 @@ public final class TestFollower implements FollowerReplica {
                 null,
                 null,
                 null,
-                false),
+                false,
+                List.of()),
             new NodeStatus.Health(0, 1024, List.of(), null, null)));
   }
 

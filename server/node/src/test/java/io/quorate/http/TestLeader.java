@@ -6,7 +6,9 @@ import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
 import io.quorate.core.TestRequests;
+import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumChange;
@@ -592,7 +594,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
               new FaultTolerance(6, 5, 3, QUORUMS, ZoneStatus.NONE),
               null,
               "00000000000000c1",
-              true),
+              true,
+              List.of(new EpochState.Ancestor(new Leadership(2, 0xa7), 9))),
           new NodeStatus.Health(
               500,
               1024,

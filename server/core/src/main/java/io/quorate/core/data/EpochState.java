@@ -88,6 +88,22 @@ public record EpochState(
         .anyMatch(each -> each.isForced() && each.epoch() > epoch);
   }
 
+  /**
+   * This leadership and the ancestors that it continues, newest first. A reader that has followed
+   * one of them up to its {@code through} has a prefix of this state's history. The list ends at a
+   * forced promotion, which may revive writes that the reader has seen skipped.
+   *
+   * @param lastVersion the newest version of this leadership
+   * @param firstEpoch the first epoch after the latest restore, which may have changed the data
+   */
+  public List<Ancestor> unbrokenLineage(long lastVersion, long firstEpoch) {
+    return Stream.concat(Stream.of(new Ancestor(leadership, lastVersion)), ancestors.stream())
+        .takeWhile(each -> !each.leadership().isAbandoned())
+        .takeWhile(each -> each.leadership().epoch() >= firstEpoch)
+        .takeWhile(each -> !wasForcedAfter(each.leadership().epoch()))
+        .toList();
+  }
+
   /** Ancestors of lower epochs are not remembered; 0 if all are. */
   private long forgottenBelowEpoch() {
     Leadership oldest = lineage().get(ancestors.size()).leadership();

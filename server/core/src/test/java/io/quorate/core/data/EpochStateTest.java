@@ -33,6 +33,19 @@ final class EpochStateTest {
   }
 
   @Test
+  void unbrokenLineageEndsAtARestoreAForcedPromotionOrALostState() {
+    EpochState plain = state(3, ancestor(2, 20), ancestor(1, 5));
+    assertThat(plain.unbrokenLineage(30, 0))
+        .containsExactly(ancestor(3, 30), ancestor(2, 20), ancestor(1, 5));
+    assertThat(plain.unbrokenLineage(30, 2)).containsExactly(ancestor(3, 30), ancestor(2, 20));
+    Ancestor forced = new Ancestor(new Leadership(2, 7).asForced(), 20);
+    assertThat(state(3, forced, ancestor(1, 5)).unbrokenLineage(30, 0))
+        .containsExactly(ancestor(3, 30), forced);
+    Ancestor lost = new Ancestor(new Leadership(2, 0), 20);
+    assertThat(state(3, lost).unbrokenLineage(30, 0)).containsExactly(ancestor(3, 30));
+  }
+
+  @Test
   void stateThatBeganEmptySharesNothing() {
     assertThat(state(1).forkFrom(state(9))).isEqualTo(Revision.NONE);
   }

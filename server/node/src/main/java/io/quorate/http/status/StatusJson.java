@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
 import io.quorate.cluster.LastRelease;
 import io.quorate.command.Resources;
+import io.quorate.core.data.EpochState;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
 import io.quorate.http.text.JsonText;
@@ -17,6 +18,7 @@ import io.quorate.replication.api.NodeStatus.FollowerStatus;
 import io.quorate.replication.api.NodeStatus.HeldBack;
 import io.quorate.replication.api.NodeStatus.QuorumCompletions;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -130,6 +132,9 @@ public final class StatusJson {
       json.writeNumberField("failures_tolerated", tolerance.failures());
       json.writeStringField("failures_tolerated_reason", tolerance.reason());
     }
+    if (!state.lineage().isEmpty()) {
+      JsonText.array(json, "lineage", state.lineage(), StatusJson::ancestor);
+    }
     PreVoteStatus preVote = state.preVote();
     if (preVote != null) {
       json.writeObjectFieldStart("election");
@@ -140,6 +145,13 @@ public final class StatusJson {
       json.writeNumberField("min_write_quorum", preVote.minWriteQuorum());
       json.writeEndObject();
     }
+  }
+
+  private static void ancestor(JsonGenerator json, EpochState.Ancestor ancestor)
+      throws IOException {
+    json.writeStringField("id", HexFormat.of().toHexDigits(ancestor.leadership().id()));
+    json.writeNumberField("epoch", ancestor.leadership().epoch());
+    json.writeNumberField("through", ancestor.through());
   }
 
   private static void durability(JsonGenerator json, Durability durability) throws IOException {

@@ -1,5 +1,6 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.data.EpochState;
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.PreVoteStatus;
@@ -125,6 +126,8 @@ public record NodeStatus(
    * @param preVote null unless the node is a candidate in its pre-vote
    * @param clusterId null until the nodes have agreed on one
    * @param sequencedWrites whether this node accepts them as the leader
+   * @param lineage the leaderships whose history this leader continues, its own first; empty on a
+   *     follower, and without a disk, where any promotion may fork the history
    */
   public record ElectionStatus(
       boolean unclean,
@@ -138,7 +141,8 @@ public record NodeStatus(
       @Nullable FaultTolerance tolerance,
       @Nullable PreVoteStatus preVote,
       @Nullable String clusterId,
-      boolean sequencedWrites) {}
+      boolean sequencedWrites,
+      List<EpochState.Ancestor> lineage) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}

@@ -50,6 +50,7 @@ final class NodeResourcesTest {
                 + "\"lease_ms\":2000,\"lease_left_ms\":1.5,\"serving\":true,\"failover\":\"automatic\",\"spare_nodes\":1,"
                 + "\"failures_tolerated\":1,\"failures_tolerated_reason\":"
                 + "\"5 of 6 nodes are available; a write needs 4 nodes including the leader, and an election 4 nodes\","
+                + "\"lineage\":[{\"id\":\"00000000000000a7\",\"epoch\":2,\"through\":9}],"
                 + "\"durability\":{\"data_dir\":true,\"fsync\":\"always\","
                 + "\"may_lose\":\"nothing that was acknowledged\"},"
                 + "\"log_bytes\":77,\"snapshot_version\":8,\"disk_free_bytes\":900,"
