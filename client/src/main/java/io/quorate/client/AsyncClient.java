@@ -143,6 +143,16 @@ public final class AsyncClient {
     return dispatcher.submit(() -> calls.batch(operations, quorum));
   }
 
+  /**
+   * As {@link QuorateClient#writeGroups(List, Quorum)}. The groups are written after the thread's
+   * earlier writes, and before its later ones.
+   */
+  public CompletableFuture<List<WriteResult>> writeGroups(
+      List<List<Operation>> groups, Quorum quorum) {
+    List<List<Operation>> copy = groups.stream().map(List::copyOf).toList();
+    return dispatcher.submitJob(/* keys= */ null, () -> client.writeGroups(copy, quorum));
+  }
+
   /** As {@link QuorateClient#snapshot(OutputStream)}. */
   public CompletableFuture<Boolean> snapshot(OutputStream out) {
     return dispatcher.submitJob(List.of(), () -> client.snapshot(out));

@@ -46,11 +46,12 @@ final class HolderTracker {
     return new Page(own, Optional.empty(), page.revision());
   }
 
-  private void onChange(List<Event> events) {
-    if (events.isEmpty()) {
+  private void onChange(List<Change> changes) {
+    if (changes.isEmpty()) {
       update(null);
     }
-    for (Event event : events) {
+    for (Change change : changes) {
+      Event event = change.event();
       update(event.type() == Event.Type.PUT ? event.entry() : null);
     }
   }

@@ -6,6 +6,7 @@ import io.quorate.client.call.ResponseShape;
 import io.quorate.client.call.Results;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
+import io.quorate.client.watch.KeyRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,16 @@ public final class Listing {
     Map<String, String> more = new TreeMap<>(extensions);
     more.put(name, value);
     return new Listing(prefix, after, limit, values, more);
+  }
+
+  /** The keys that this listing selects in a cache. */
+  KeyRange toRange() {
+    if (extensions.containsKey("delimiter") || extensions.containsKey("min_version") || !values) {
+      throw new IllegalArgumentException(
+          "a cache lists without delimiter, minVersion and keysOnly; remove them, or use the client");
+    }
+    String end = extensions.getOrDefault("end", "");
+    return new KeyRange(prefix, after, end, extensions.containsKey("reverse"), limit);
   }
 
   Call<ListingPage> pageCall(Calls calls) {

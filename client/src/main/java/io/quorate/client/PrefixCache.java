@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  *
  * <p>The cache never shows part of a batch. It never goes back in time, unless the cluster itself
  * has lost writes, as in a restore. If the cluster no longer has the writes that the cache has
- * missed, or has a new leader, the cache loads all keys again, and shows the old ones meanwhile.
+ * missed, or if a new leader may lack writes that the cache has, the cache loads all keys again,
+ * and shows the old ones meanwhile.
  */
 public final class PrefixCache implements AutoCloseable {
   private final String prefix;
@@ -42,7 +43,20 @@ public final class PrefixCache implements AutoCloseable {
     return Optional.ofNullable(entries.get(key));
   }
 
-  /** A copy of all entries at one moment. */
+  /**
+   * The local entries of a range at one moment, in the listing's order. Copies only those.
+   *
+   * <pre>{@code
+   * List<KeyValue> page = cache.list(Listing.of("packages/").after(lastKey).limit(50));
+   * }</pre>
+   *
+   * @throws IllegalArgumentException if the listing has a delimiter, a minimum version or no values
+   */
+  public List<KeyValue> list(Listing listing) {
+    return entries.list(listing.toRange());
+  }
+
+  /** A copy of all entries at one moment. For some of them, use {@link #list}. */
   public SortedMap<String, KeyValue> entries() {
     return entries.toSortedMap();
   }
@@ -59,12 +73,18 @@ public final class PrefixCache implements AutoCloseable {
    */
   public void addListener(Consumer<List<Event>> listener) {
     Objects.requireNonNull(listener, "listener");
-    entries.addListener(events -> call(listener, events));
+    addChangeListener(changes -> listener.accept(changes.stream().map(Change::event).toList()));
   }
 
-  private void call(Consumer<List<Event>> listener, List<Event> events) {
+  /** As {@link #addListener}, but each event comes with its key's previous entry. */
+  public void addChangeListener(Consumer<List<Change>> listener) {
+    Objects.requireNonNull(listener, "listener");
+    entries.addListener(changes -> call(listener, changes));
+  }
+
+  private void call(Consumer<List<Change>> listener, List<Change> changes) {
     try {
-      listener.accept(events);
+      listener.accept(changes);
     } catch (Throwable failure) {
       System.getLogger("io.quorate.client")
           .log(Level.WARNING, "a listener of the cache of '" + prefix + "' has failed", failure);

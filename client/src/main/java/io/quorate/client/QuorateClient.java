@@ -178,6 +178,26 @@ public final class QuorateClient implements AutoCloseable {
     return dispatcher.run(calls.batch(operations, quorum));
   }
 
+  /** As {@link #writeGroups(List, Quorum)}, with the cluster's write quorum. */
+  public List<WriteResult> writeGroups(List<List<Operation>> groups) {
+    return writeGroups(groups, Quorum.DEFAULT);
+  }
+
+  /**
+   * Applies any number of groups in order, each atomically, and returns the result of each. Choose
+   * this to load or synchronize a data set: the client packs the groups into requests that fit the
+   * limits. A group that is refused does not stop the others. Any other failure ends the call.
+   *
+   * @param groups each as a {@link #batch(List, Quorum) batch} without gets
+   * @throws IllegalArgumentException if a group has a get or a renewal, or writes nothing. No group
+   *     is then sent
+   * @throws GroupsFailedException in place of any {@link QuorateException}, with the outcome of
+   *     each group
+   */
+  public List<WriteResult> writeGroups(List<List<Operation>> groups, Quorum quorum) {
+    return new GroupWriter(this, groups, quorum).run();
+  }
+
   /** As {@link #execute(List, Quorum)}, with the cluster's write quorum. */
   public BatchResult execute(List<Operation> operations) {
     return execute(operations, Quorum.DEFAULT);

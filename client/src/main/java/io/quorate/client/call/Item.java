@@ -166,6 +166,11 @@ public record Item(
     return absent ? request.withHeader("If-None-Match", ANY) : request;
   }
 
+  /** The size of a batch of these items. */
+  public static int jsonBytes(List<Item> batch) {
+    return toRequest(batch).body().length;
+  }
+
   static Request toRequest(List<Item> batch) {
     return toRequest("/v1/batch", batch);
   }

@@ -1,5 +1,6 @@
 package io.quorate.client.watch;
 
+import io.quorate.client.Change;
 import io.quorate.client.Event;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Revision;
@@ -9,7 +10,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,52 +21,75 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries that a {@link LiveCopy} shows, and the listeners of their changes. Thread-safe. */
 public final class CopyEntries {
-  private static final Comparator<Event> BY_KEY =
-      Comparator.comparing(event -> event.entry().key());
+  private static final Comparator<Change> BY_KEY =
+      Comparator.comparing(change -> change.event().entry().key());
 
   /** Held for a change and the calls of its listeners. Readers do not take it. */
   private final Object turn = new Object();
 
-  private final List<Consumer<List<Event>>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<List<Change>>> listeners = new CopyOnWriteArrayList<>();
 
   /** Changed under both locks, and read under either. */
   private Map<String, KeyValue> byKey = new HashMap<>();
+
+  /** Invariant: has the entries of {@link #byKey}, which is much faster for a single key. */
+  private NavigableMap<String, KeyValue> inOrder = new TreeMap<>(KeyRange.ORDER);
 
   public synchronized @Nullable KeyValue get(String key) {
     return byKey.get(key);
   }
 
-  public synchronized SortedMap<String, KeyValue> toSortedMap() {
-    return new TreeMap<>(byKey);
+  public synchronized List<KeyValue> list(KeyRange range) {
+    return range.select(inOrder);
+  }
+
+  /** A copy in the natural order of strings. */
+  public SortedMap<String, KeyValue> toSortedMap() {
+    List<KeyValue> entries;
+    synchronized (this) {
+      entries = new ArrayList<>(inOrder.values());
+    }
+    SortedMap<String, KeyValue> copy = new TreeMap<>();
+    entries.forEach(entry -> copy.put(entry.key(), entry));
+    return copy;
   }
 
   /** Calls the listener with the current keys on this thread, and from then on with each change. */
-  public void addListener(Consumer<List<Event>> listener) {
+  public void addListener(Consumer<List<Change>> listener) {
     synchronized (turn) {
-      listener.accept(differences(Map.of(), byKey, Revision.NONE));
+      listener.accept(differences(Map.of(), inOrder, Revision.NONE));
       listeners.add(listener);
     }
   }
 
-  /** Shows one write or batch. */
+  /** Shows one write or batch, which has each key once. */
   void apply(List<Event> events) {
     synchronized (turn) {
+      List<Change> changes =
+          listeners.isEmpty() ? List.of() : events.stream().map(this::toChange).toList();
       synchronized (this) {
         write(byKey, events);
+        write(inOrder, events);
       }
-      listeners.forEach(listener -> listener.accept(events));
+      listeners.forEach(listener -> listener.accept(changes));
     }
   }
 
-  /** Shows these entries instead, and keeps the map. */
-  void replace(Map<String, KeyValue> entries, Revision position) {
+  private Change toChange(Event event) {
+    return new Change(event, Optional.ofNullable(byKey.get(event.entry().key())));
+  }
+
+  /** Shows these entries instead, and keeps the map, which is in {@link KeyRange#ORDER}. */
+  void replace(NavigableMap<String, KeyValue> entries, Revision position) {
+    Map<String, KeyValue> hashed = new HashMap<>(entries);
     synchronized (turn) {
-      List<Event> events = listeners.isEmpty() ? List.of() : differences(byKey, entries, position);
+      List<Change> changes = listeners.isEmpty() ? List.of() : differences(byKey, hashed, position);
       synchronized (this) {
-        byKey = entries;
+        byKey = hashed;
+        inOrder = entries;
       }
-      if (!events.isEmpty()) {
-        listeners.forEach(listener -> listener.accept(events));
+      if (!changes.isEmpty()) {
+        listeners.forEach(listener -> listener.accept(changes));
       }
     }
   }
@@ -78,20 +104,22 @@ public final class CopyEntries {
     }
   }
 
-  private static List<Event> differences(
+  private static List<Change> differences(
       Map<String, KeyValue> before, Map<String, KeyValue> after, Revision position) {
-    List<Event> events = new ArrayList<>();
+    List<Change> changes = new ArrayList<>();
     for (KeyValue entry : after.values()) {
-      if (!Objects.equals(entry, before.get(entry.key()))) {
-        events.add(new Event(Event.Type.PUT, entry));
+      KeyValue previous = before.get(entry.key());
+      if (!Objects.equals(entry, previous)) {
+        changes.add(new Change(new Event(Event.Type.PUT, entry), Optional.ofNullable(previous)));
       }
     }
-    for (String key : before.keySet()) {
-      if (!after.containsKey(key)) {
-        events.add(new Event(Event.Type.DELETE, Access.get().newEntry(key, new byte[0], position)));
+    for (KeyValue previous : before.values()) {
+      if (!after.containsKey(previous.key())) {
+        KeyValue deleted = Access.get().newEntry(previous.key(), new byte[0], position);
+        changes.add(new Change(new Event(Event.Type.DELETE, deleted), Optional.of(previous)));
       }
     }
-    events.sort(BY_KEY);
-    return List.copyOf(events);
+    changes.sort(BY_KEY);
+    return List.copyOf(changes);
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.client.watch;
 
+import io.quorate.client.Revision;
 import io.quorate.client.call.Caller;
 import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.call.ResponseShape;
@@ -7,6 +8,7 @@ import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,16 +18,47 @@ import org.jspecify.annotations.Nullable;
 final class LeaderPositions {
   private static final Request STATUS = Request.get("/v1/status?leader=true");
 
+  /** The leader has every write of this leadership up to the version {@code through}. */
+  record Leadership(String id, long epoch, long through) {
+    static Leadership of(JsonObject json) {
+      return new Leadership(
+          json.getString("id", ""), json.getLong("epoch", 0), json.getLong("through", -1));
+    }
+  }
+
   /**
    * What a serving leader has reported.
    *
    * @param incarnation changes if the leader has lost its data; a cluster in memory may then use
    *     the epoch again
    * @param lastVersion no reader has seen a later write before {@code requestedNanos}
+   * @param lineage the leader's own leadership, then those that it continues; empty if unknown
    */
-  record Position(long epoch, String incarnation, long lastVersion, long requestedNanos) {
+  record Position(
+      long epoch,
+      String incarnation,
+      long lastVersion,
+      long requestedNanos,
+      List<Leadership> lineage) {
     boolean hasSameLeader(Position other) {
       return epoch == other.epoch && incarnation.equals(other.incarnation);
+    }
+
+    /** Whether this leader has all that a copy at this version has got from an earlier leader. */
+    boolean inherits(Position earlier, long version) {
+      if (earlier.lineage.isEmpty()) {
+        return false;
+      }
+      String id = earlier.lineage.get(0).id();
+      return lineage.stream().anyMatch(each -> each.id().equals(id) && each.through() >= version);
+    }
+
+    /** Whether the write is of an earlier epoch, and not known to have survived the failover. */
+    boolean mayLack(Revision write) {
+      return write.epoch() < epoch
+          && lineage.stream()
+              .noneMatch(
+                  each -> each.epoch() == write.epoch() && each.through() >= write.version());
     }
 
     boolean isAfter(Position other) {
@@ -72,7 +105,8 @@ final class LeaderPositions {
           status.getLong("epoch", 0),
           status.getString("incarnation", ""),
           status.getLong("last_version", 0),
-          nanos);
+          nanos,
+          status.getObjects("lineage").stream().map(Leadership::of).toList());
     }
     attempt.abandonNode();
     return null;

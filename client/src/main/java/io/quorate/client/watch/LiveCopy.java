@@ -3,8 +3,8 @@ package io.quorate.client.watch;
 import io.quorate.client.Event;
 import io.quorate.client.Page;
 import io.quorate.client.Revision;
-import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class LiveCopy {
       staged = null;
     } else {
       // No reader has to wait for a heartbeat, or for a write that holds the watch back.
-      entries.replace(new HashMap<>(load.entries()), load.start());
+      entries.replace(new TreeMap<>(load.entries()), load.start());
       shownAt = load.start();
     }
     pageDue = false;
@@ -102,11 +102,15 @@ final class LiveCopy {
 
   /**
    * Prepares to go on after an interruption, and returns the revision after which to watch. Another
-   * leader means another load, because it may lack writes that the copy has, such as with w=0.
+   * leader may lack writes that the copy has, such as with w=0. That means another load, unless its
+   * lineage shows that it has them all. A staged load may reflect writes after its position.
    */
   Revision resume(Revision delivered, long interruptedNanos, boolean historyGone) {
     LeaderPositions.Position current = leaders.since(interruptedNanos);
-    if (!historyGone && current.hasSameLeader(leader)) {
+    boolean continues =
+        current.hasSameLeader(leader)
+            || (staged == null && current.inherits(leader, delivered.version()));
+    if (!historyGone && continues) {
       leader = current;
       return delivered;
     }

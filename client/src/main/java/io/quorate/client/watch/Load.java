@@ -4,8 +4,8 @@ import io.quorate.client.KeyValue;
 import io.quorate.client.Page;
 import io.quorate.client.Revision;
 import io.quorate.client.UnavailableException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param singlePage whether the listed entries show one moment
  */
 record Load(
-    Map<String, KeyValue> entries,
+    NavigableMap<String, KeyValue> entries,
     Revision start,
     LeaderPositions.Position leader,
     boolean singlePage) {
@@ -44,7 +44,7 @@ record Load(
   }
 
   private static Load list(Function<String, Page> pages, LeaderPositions leaders) {
-    Map<String, KeyValue> entries = new HashMap<>();
+    NavigableMap<String, KeyValue> entries = new TreeMap<>(KeyRange.ORDER);
     Page first = pages.apply("");
     Page page = first;
     while (true) {

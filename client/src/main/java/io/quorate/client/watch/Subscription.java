@@ -260,10 +260,16 @@ public final class Subscription {
 
   /** Queues the matching events of one write, which are all after the cursor. */
   void offer(List<Event> events) {
+    Revision last = events.get(events.size() - 1).entry().revision();
+    if (copy != null && copy.leader().mayLack(last)) {
+      // A node that has missed the failover still serves the writes that were lost in it.
+      onRefusal(new HistoryGoneException("the leader may lack the write " + last));
+      return;
+    }
     long bytes = events.stream().mapToLong(event -> Access.get().sizeBytes(event.entry())).sum();
     queue.add(new Delivery(cursor(), cursorNanos(), List.copyOf(events), bytes));
     account(bytes);
-    received = events.get(events.size() - 1).entry().revision();
+    received = last;
     if (queuedBytes - bytes > MAX_QUEUED_BYTES) {
       suspend(State.PAUSED);
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +25,9 @@ final class FreshnessTest {
   @Test
   void eventsCountOnlyForAWhileAfterTheNewestPositionOfTheLeaderThatTheCopyHasReached() {
     long pollNanos = LeaderPoller.INTERVAL_NANOS;
-    Lag lag = new Lag(new LeaderPositions.Position(1, "", 10, 0));
-    lag.await(new LeaderPositions.Position(1, "", 20, pollNanos));
-    lag.await(new LeaderPositions.Position(1, "", 30, 2 * pollNanos));
+    Lag lag = new Lag(new LeaderPositions.Position(1, "", 10, 0, List.of()));
+    lag.await(new LeaderPositions.Position(1, "", 20, pollNanos, List.of()));
+    lag.await(new LeaderPositions.Position(1, "", 30, 2 * pollNanos, List.of()));
     long nowNanos = 3 * pollNanos;
 
     assertThat(lag.freshNanos(new Revision(1, 19), nowNanos)).isEqualTo(Lag.TRUST_NANOS);
