@@ -14,7 +14,7 @@ import quorate
 ROOT = Path(quorate.__file__).parent
 ALLOWED_IN_CORE = {
     *("__future__", "collections", "collections.abc", "contextlib", "dataclasses", "enum", "functools", "json"),
-    *("abc", "datetime", "math", "operator", "re", "typing", "urllib.parse", "weakref"),
+    *("abc", "bisect", "datetime", "itertools", "math", "operator", "re", "typing", "urllib.parse", "weakref"),
     *("logging", "ssl", "uuid"),  # for a type, for TLS in memory, and for a format
     *("quorate._errors", "quorate._operations", "quorate._reports", "quorate._signals", "quorate._values"),
 }

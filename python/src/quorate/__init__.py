@@ -14,6 +14,7 @@ from ._blocking.transaction import Transaction
 from ._blocking.watch import Watch
 from ._errors import (
     ConditionFailedError,
+    GroupsFailedError,
     HistoryGoneError,
     LockLostError,
     NotAppliedError,
@@ -44,6 +45,7 @@ __all__ = [
     "Election",
     "Entry",
     "Event",
+    "GroupsFailedError",
     "HistoryGoneError",
     "Lease",
     "Lock",

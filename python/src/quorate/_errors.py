@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from ._values import WriteResult
+
 
 def code_of(problem: dict[str, Any]) -> str | None:
     code = problem.get("code")
@@ -54,3 +56,20 @@ class LockLostError(NotAppliedError):
 
 class HistoryGoneError(RejectedError):
     """The node no longer has the writes that a watch needs."""
+
+
+class GroupsFailedError(QuorateError):
+    """Some groups of `write_groups` have failed. Each group's index is either in `applied` or in `failures`.
+
+    A group with an UnknownOutcomeError may be applied. One that was never sent has an UnavailableError.
+    """
+
+    def __init__(self, applied: dict[int, WriteResult], failures: dict[int, QuorateError]) -> None:
+        index, first = next(iter(failures.items()))
+        total = len(applied) + len(failures)
+        super().__init__(f"{len(failures)} of {total} groups have failed, first the one at index {index}: {first}")
+        self.applied = applied
+        self.failures = failures
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.applied, self.failures)

@@ -11,7 +11,7 @@ from ._core.claim import Claim
 from ._core.mirror import Mirror
 from ._core.transactions import Attempt
 from ._errors import QuorateError
-from ._operations import Duration, LeaseLike, Op, checked_key
+from ._operations import Duration, LeaseLike, Op, checked_key, checked_limit
 from ._values import Entry
 
 
@@ -54,6 +54,26 @@ class CacheHandle:
     def entries(self) -> dict[str, Entry]:
         """Returns all entries at one moment, in the order of their keys."""
         return self._current().contents.copy()
+
+    def list(
+        self,
+        prefix: str = "",
+        *,
+        after: str | None = None,
+        end: str | None = None,
+        reverse: bool = False,
+        limit: int | None = None,
+    ) -> list[Entry]:
+        """Returns the local entries of a range at one moment, in the order of their keys. Copies only those.
+
+        Args:
+            prefix: The beginning of the whole keys.
+            after: Only keys that follow this one in the listing's order, such as the last key of the previous page.
+            end: Only keys below this one, in either order.
+            reverse: Whether the order is descending.
+            limit: The largest number of entries.
+        """
+        return self._current().contents.select(prefix, after, end, reverse, checked_limit(limit))
 
     @property
     def is_current(self) -> bool:

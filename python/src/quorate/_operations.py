@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import copy
 import math
 from base64 import b64encode
 from datetime import timedelta
@@ -68,6 +67,12 @@ def checked_key(key: str) -> str:
     return str.__str__(key)  # a subclass, such as an enumeration, may format and hash itself by another text
 
 
+def checked_limit(limit: int | None) -> int | None:
+    if limit is not None and limit < 0:
+        raise ValueError(f"limit={limit}: give 0 or more, or None for all keys")
+    return limit
+
+
 def checked_revision(revision: Revision | str) -> Revision:
     return Revision.parse(revision if isinstance(revision, str) else str(revision))
 
@@ -120,19 +125,24 @@ class Op:
     ) -> None:
         self._value = value
         self._lease = None if isinstance(lease, str) else lease
-        fields = {
-            "op": op,
-            "key": checked_key(key),
-            "amount": amount,
-            "if_match": if_match if if_match is None or if_match == "*" else str(checked_revision(if_match)),
-            "if_none_match": "*" if if_absent else None,
-            "ttl": ttl if ttl is None or ttl == "keep" else millis("ttl", ttl),
-            "ttl_if_new": None if ttl_if_new is None else millis("ttl_if_new", ttl_if_new),
-            "grace": None if grace is None else millis("grace", grace),
-            "lease": self._lease.key if self._lease else lease,
-            **({} if if_value is None else value_field("if_value", to_bytes(if_value))),
-        }
-        self._fields: dict[str, Any] = {name: field for name, field in fields.items() if field is not None}
+        fields: dict[str, Any] = {"op": op, "key": checked_key(key)}
+        if amount is not None:
+            fields["amount"] = amount
+        if if_match is not None:
+            fields["if_match"] = "*" if if_match == "*" else str(checked_revision(if_match))
+        if if_absent:
+            fields["if_none_match"] = "*"
+        if ttl is not None:
+            fields["ttl"] = ttl if ttl == "keep" else millis("ttl", ttl)
+        if ttl_if_new is not None:
+            fields["ttl_if_new"] = millis("ttl_if_new", ttl_if_new)
+        if grace is not None:
+            fields["grace"] = millis("grace", grace)
+        if lease is not None:
+            fields["lease"] = self._lease.key if self._lease else lease
+        if if_value is not None:
+            fields.update(value_field("if_value", to_bytes(if_value)))
+        self._fields = fields
 
     @staticmethod
     def put(key: str, value: bytes | str, **options: Unpack[PutOptions]) -> Op:
@@ -160,8 +170,8 @@ class Op:
         return Op("get", key)
 
     def _with(self, value: bytes | None, **fields: str) -> Op:
-        changed = copy.copy(self)
-        changed._value, changed._fields = value, {**self._fields, **fields}
+        changed = Op.__new__(Op)
+        changed._value, changed._lease, changed._fields = value, self._lease, {**self._fields, **fields}
         return changed
 
     def _needs_revision(self) -> bool:

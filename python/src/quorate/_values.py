@@ -4,11 +4,18 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from operator import index
 from typing import Any, Literal, NamedTuple
 
 MALFORMED = (AttributeError, LookupError, TypeError, ValueError)
+
+_match_revision = re.compile(r"([0-9]+)\.([0-9]+)").fullmatch
+
+# The parsers bypass the generated constructors, which would take a quarter of the time of a large listing.
+_new_tuple = tuple.__new__
+_set_field = object.__setattr__
 
 
 class Revision(NamedTuple):
@@ -20,14 +27,14 @@ class Revision(NamedTuple):
     @staticmethod
     def parse(text: str) -> Revision:
         """Parses `text` such as "1.42", or raises ValueError."""
-        match = re.fullmatch(r"([0-9]+)\.([0-9]+)", text)
+        match = _match_revision(text)
         if not match:
             raise ValueError(f"{text!r} is not a revision: give epoch.version, such as 1.42")
-        return Revision(int(match[1]), int(match[2]))
+        return _new_tuple(Revision, (int(match[1]), int(match[2])))
 
     @staticmethod
     def from_json(json: dict[str, Any]) -> Revision:
-        return Revision(index(json["epoch"]), index(json["version"]))
+        return _new_tuple(Revision, (index(json["epoch"]), index(json["version"])))
 
     def __str__(self) -> str:
         return f"{self.epoch}.{self.version}"
@@ -49,23 +56,34 @@ class Entry:
         return self.value.decode()
 
     @staticmethod
-    def from_json(json: dict[str, Any], needs_value: bool = True) -> Entry:
+    def from_json(json: dict[str, Any], needs_value: bool = True, revision: Revision | None = None) -> Entry:
         if "value_base64" in json:
             value = b64decode(json["value_base64"], validate=True)
         else:
             value = (json["value"] if needs_value else json.get("value", "")).encode()
-        revision = Revision.parse(json["revision"]) if "revision" in json else Revision.from_json(json)
-        return Entry(json["key"], value, revision, json.get("expires_at_ms"), json.get("lease"))
+        if revision is None:
+            revision = Revision.parse(json["revision"]) if "revision" in json else Revision.from_json(json)
+        entry = object.__new__(Entry)
+        _set_field(entry, "key", json["key"])
+        _set_field(entry, "value", value)
+        _set_field(entry, "revision", revision)
+        _set_field(entry, "expires_at_ms", json.get("expires_at_ms"))
+        _set_field(entry, "lease", json.get("lease"))
+        return entry
 
 
 @dataclass(frozen=True)
 class Event:
-    """A confirmed write. The entry of a delete has an empty value. `more`: the next event is of the same batch."""
+    """A confirmed write. The entry of a delete has an empty value. `more`: the next event is of the same batch.
+
+    In a cache's listener, `previous` is the entry that the key had before, if any. In a watch, it is always None.
+    """
 
     type: Literal["put", "delete"]
     entry: Entry
     expired: bool
     more: bool
+    previous: Entry | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -87,6 +105,7 @@ class BatchResult:
 
     write: WriteResult | None
     _results: list[dict[str, Any]]
+    _revisions: Sequence[Revision | None] = field(default=(), repr=False)  # of the results, if already parsed
 
     @property
     def reads_lost(self) -> bool:
@@ -95,10 +114,11 @@ class BatchResult:
 
     def entry(self, position: int) -> Entry | None:
         """What the `Op.get` at `position` has found. Raises LookupError if `reads_lost`."""
-        if self.reads_lost:
-            raise LookupError("the batch is applied, but what it has read was lost with a response: get the key again")
         result = self._results[position]
-        return Entry.from_json(result) if "revision" in result else None
+        if result.get("unknown"):
+            raise LookupError("the batch is applied, but what it has read was lost with a response: get the key again")
+        revision = self._revisions[position] if self._revisions else None
+        return Entry.from_json(result, True, revision) if "revision" in result else None
 
     def sum(self, position: int) -> int:
         """The new count of the `Op.add` at `position`. Raises LookupError for another operation."""

@@ -25,8 +25,9 @@ class AsyncCache(CacheHandle):
         """Calls a function with the current keys before it returns, and then after each change of the copy.
 
         Args:
-            listener: Gets the events of one write or batch, or the differences after a reload. It may be async. The
-                copy does not change during a call. An exception is logged.
+            listener: Gets the events of one write or batch, or the differences after a reload. Each event has its
+                key's `previous` entry. The listener may be async. The copy does not change during a call. An
+                exception is logged.
         """
 
         async def notify(events: list[Event]) -> None:

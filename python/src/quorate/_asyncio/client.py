@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import builtins
 from collections.abc import AsyncIterator, Awaitable, Iterable, Mapping
 from functools import partial
 from ssl import SSLContext
@@ -10,6 +11,7 @@ from typing import TYPE_CHECKING, Callable, TypeVar
 
 from .._core import pages, transactions
 from .._core.claim_key import published_value
+from .._core.groups import GroupWriter
 from .._core.store import Store
 from .._credentials import Credentials, File
 from .._operations import AddOptions, Conditions, Duration, Op, PutOptions, Quorum
@@ -160,6 +162,21 @@ class AsyncClient:
             UnknownOutcomeError: The write may be applied, now or later.
         """
         return await self._store().batch(tuple(operations), w)
+
+    async def write_groups(self, groups: Iterable[Iterable[Op]], *, w: Quorum = None) -> builtins.list[WriteResult]:
+        """Applies any number of groups in order, each atomically, and returns the result of each.
+
+        The client packs the groups into requests that fit the limits. A group that is refused does not stop the
+        others. Any other failure ends the call.
+
+        Args:
+            groups: Each is like a batch without gets, and writes at least one key.
+            w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
+
+        Raises:
+            GroupsFailedError: Some groups have failed. It has the outcome of each group.
+        """
+        return await GroupWriter(self._store(), groups, w).run()
 
     async def update(
         self, key: str, function: Callable[[Entry | None], Awaitable[bytes | str] | bytes | str], *, w: Quorum = None

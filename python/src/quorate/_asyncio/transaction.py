@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from .._handles import TransactionHandle
 from .._values import Entry
 
@@ -21,3 +23,7 @@ class AsyncTransaction(TransactionHandle):
             RuntimeError: The transaction's function has returned.
         """
         return await self._attempt.get(key)
+
+    async def get_all(self, keys: Iterable[str]) -> dict[str, Entry]:
+        """Like `get` for up to 1,000 `keys`, in one request. The result has the given order, and omits absent keys."""
+        return await self._attempt.get_all(keys)

@@ -23,8 +23,9 @@ class Cache(CacheHandle):
         """Calls a function with the current keys before it returns, and then after each change of the copy.
 
         Args:
-            listener: Gets the events of one write or batch, or the differences after a reload. Its later calls come
-                from the cache's thread, and the copy does not change during one. An exception is logged.
+            listener: Gets the events of one write or batch, or the differences after a reload. Each event has its
+                key's `previous` entry. The later calls come from the cache's thread, and the copy does not change
+                during one. An exception is logged.
         """
 
         async def notify(events: list[Event]) -> None:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import builtins
 from collections.abc import Iterable, Iterator, Mapping
 from ssl import SSLContext
 from typing import TYPE_CHECKING, Callable, TypeVar
 
 from .._core import pages, transactions
 from .._core.claim_key import published_value
+from .._core.groups import GroupWriter
 from .._core.keeper import Term
 from .._core.store import Store
 from .._credentials import Credentials, File
@@ -154,6 +156,21 @@ class Client:
             UnknownOutcomeError: The write may be applied, now or later.
         """
         return run(self._store().batch(tuple(operations), w))
+
+    def write_groups(self, groups: Iterable[Iterable[Op]], *, w: Quorum = None) -> builtins.list[WriteResult]:
+        """Applies any number of groups in order, each atomically, and returns the result of each.
+
+        The client packs the groups into requests that fit the limits. A group that is refused does not stop the
+        others. Any other failure ends the call.
+
+        Args:
+            groups: Each is like a batch without gets, and writes at least one key.
+            w: The quorum: a number of followers, "auto", "majority" or "all". Default: the cluster's.
+
+        Raises:
+            GroupsFailedError: Some groups have failed. It has the outcome of each group.
+        """
+        return run(GroupWriter(self._store(), groups, w).run())
 
     def update(self, key: str, function: Callable[[Entry | None], bytes | str], *, w: Quorum = None) -> bytes:
         """Replaces a value with a function of it, and returns the new value. Keeps the time to live.

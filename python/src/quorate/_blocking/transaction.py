@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from .._handles import TransactionHandle
 from .._values import Entry
 from .driver import run
@@ -22,3 +24,7 @@ class Transaction(TransactionHandle):
             RuntimeError: The transaction's function has returned.
         """
         return run(self._attempt.get(key))
+
+    def get_all(self, keys: Iterable[str]) -> dict[str, Entry]:
+        """Like `get` for up to 1,000 `keys`, in one request. The result has the given order, and omits absent keys."""
+        return run(self._attempt.get_all(keys))

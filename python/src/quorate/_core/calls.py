@@ -172,7 +172,7 @@ class Call(Generic[T]):
         """Sends the request once. Raises UnavailableError if another attempt may succeed."""
         if self._is_aborted():
             raise closed_error()
-        request = self._request.for_attempt(timeout, self._headers(route))
+        request = self._request.for_attempt(timeout, self._headers(route), route.is_direct)
         self.attempts += 1
         try:
             response = await self._send(route, request, timeout + RESPONSE_GRACE_SECONDS)
@@ -184,6 +184,7 @@ class Call(Generic[T]):
             self._calls.router.doubt(route)
             raise
         if response.status == 200:
+            response.takes_plain = request.takes_plain
             try:
                 return self._parse(response)
             except MALFORMED as error:

@@ -14,7 +14,9 @@ MAX_HEAD_BYTES = 64 * 1024
 
 _match_status_line = re.compile(r"http/1\.([01]) ([0-9]{3})\b").match
 _match_chunk_size = re.compile(rb"([0-9a-fA-F]{1,15})[ \t]*(;.*)?").fullmatch
-_find_fields = re.compile(r"\n(content-length|content-type|connection|transfer-encoding):[ \t]*([^\r]*)").findall
+_find_fields = re.compile(
+    r"\n(content-length|content-type|connection|etag|keep-alive|server|via|transfer-encoding):[ \t]*([^\r]*)"
+).findall
 _decode_json = json.JSONDecoder().decode
 
 
@@ -27,16 +29,20 @@ class Request:
     body: bytes | None = None
     hold: float = 0  # how long the node may hold the request, besides its timeout
     streams: bool = False  # whether the response is an event stream
+    takes_plain: bool = False  # whether a value without an expiry may come as plain bytes, which is faster than JSON
 
-    def for_attempt(self, timeout: float, headers: str = "") -> Request:
+    def for_attempt(self, timeout: float, headers: str = "", is_direct: bool = False) -> Request:
+        """A proxy may alter the entity tag of a plain value, and its own page could be taken for one."""
         query = f"{self.query}{'&' if self.query else ''}timeout={round(timeout * 1000) or 1}ms"
-        return Request(self.method, self.path, query, self.headers + headers, self.body, self.hold, self.streams)
+        headers, takes_plain = self.headers + headers, self.takes_plain and is_direct
+        return Request(self.method, self.path, query, headers, self.body, self.hold, self.streams, takes_plain)
 
     def encode(self, endpoint: Endpoint, token: str) -> bytes:
         # Accept: text/event-stream is for browsers. It turns a 503, with its reason, into an empty stream.
+        accept = "application/json;if=expiring" if self.takes_plain else "application/json"
         head = (
             f"{self.method} {endpoint.path}{self.path}{'?' if self.query else ''}{self.query} HTTP/1.1\r\n"
-            f"Host: {endpoint.authority}\r\nAccept: {'*/*' if self.streams else 'application/json'}\r\n"
+            f"Host: {endpoint.authority}\r\nAccept: {'*/*' if self.streams else accept}\r\n"
             f"Accept-Encoding: identity\r\n{self.headers}"
         )
         if token:
@@ -54,6 +60,7 @@ class Response:
         self.headers: dict[str, str] = {}  # only those that the client uses, all in lower case
         self.complete = False
         self.keep_alive = False
+        self.takes_plain = False  # whether the request has allowed a plain value
         self._buffer = bytearray()
         self._framing: _Framing | None = None
         self._body = bytearray()
@@ -61,6 +68,13 @@ class Response:
     @property
     def content_type(self) -> str:
         return self.headers.get("content-type", "").partition(";")[0].strip()
+
+    @property
+    def is_direct(self) -> bool:
+        """Whether a node is at the other end. A proxy either names itself, or drops the node's hop-by-hop headers."""
+        headers = self.headers
+        names_proxy = "server" in headers or "via" in headers
+        return headers.get("connection") == "keep-alive" and "keep-alive" in headers and not names_proxy
 
     def feed(self, data: bytes) -> None:
         """Takes the next bytes, or b"" at the end of the connection. Raises NetworkError if they are invalid."""
@@ -125,10 +139,10 @@ class _FixedLength:
         self._left = length
 
     def decode(self, buffer: bytearray, body: bytearray) -> bool:
-        content = buffer[: self._left]
-        del buffer[: self._left]
-        body += content
-        self._left -= len(content)
+        length = min(self._left, len(buffer))
+        body += buffer if length == len(buffer) else buffer[:length]  # a slice is one more copy
+        del buffer[:length]
+        self._left -= length
         return not self._left
 
 

@@ -1,13 +1,14 @@
 """The state of a live copy: a listing that a watch keeps current.
 
-Each connection starts with the leader's head. If that does not continue the last one, the keys are loaded again. The
-loaded entries stay in a draft until the watch has reached the head, and then replace the copy as one batch.
+Each connection starts with the leader's head. If that leader may lack writes that the copy has, the keys are loaded
+again. They stay in a draft until the watch has reached the head, and then replace the copy as one batch.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Awaitable
+from dataclasses import replace
 from typing import Callable, NamedTuple
 
 from .._errors import HistoryGoneError, QuorateError, RejectedError, UnavailableError
@@ -101,7 +102,7 @@ class Mirror:
     def successor(self, store: Store, poller: LeaderPoller, unregister: Callable[[Mirror], None]) -> Mirror:
         """For a forked child, which has neither the thread nor the connection. The copy is stale until it is loaded."""
         mirror = Mirror(store, poller, self.prefix, unregister)
-        mirror.contents, mirror._listeners, mirror._fresh = Contents(self.contents.copy()), self._listeners, self._fresh
+        mirror.contents, mirror._listeners, mirror._fresh = self.contents, self._listeners, self._fresh
         return mirror
 
     async def add_listener(self, listener: Listener) -> None:
@@ -148,18 +149,24 @@ class Mirror:
 
     async def _connect(self) -> None:
         head, loaded = await read_head(self._store, self._scope), None
-        if not self._head or not head.continues(self._head):
+        if not self._can_resume_under(head):
             self._head = None
             snapshot = await load(self._store, self.prefix, head, self._scope)
-            head, self._position, self._draft = snapshot.head, snapshot.revision, Contents(snapshot.entries)
+            head, self._position, self._draft = snapshot.head, snapshot.revision, snapshot.contents
             loaded = self.runtime.now() if snapshot.is_one_moment else None
         self._head, self._lag = head, Lag(self.runtime.now())
         self._stream = await open_stream(self._store.calls, Filter(self.prefix), self._position, self._scope)
         if self._first_goal is None:
             self._first_goal, self._neared_goal = head.last_version, self.runtime.now()
         if loaded is not None and self._draft:  # a single page need not wait for the watch to reach the head
-            await self._publish(differences(self.contents.copy(), self._draft.copy(), self._position))
+            await self._replace(self._draft, self._position)
             self._mark_fresh(loaded)
+
+    def _can_resume_under(self, head: Head) -> bool:
+        """A draft may reflect writes after its position, so it needs the same leader."""
+        if not self._head:
+            return False
+        return head.continues(self._head) or (not self._draft and head.inherits(self._head, self._position.version))
 
     async def _receive(self) -> None:
         stream, head = self._stream, self._head
@@ -193,34 +200,49 @@ class Mirror:
     async def _poll_leader(self, head: Head) -> None:
         if latest := await self._poller.poll(self._poll_scope):
             if not latest.head.continues(head):
-                raise HistoryGoneError("the leader has changed, and may lack writes that the copy has")
+                raise NetworkError("the leader has changed")
             self._lag.on_poll(latest.head.last_version, latest.requested, self._position.version)
 
     async def _on_step(self, step: Step, head: Head) -> None:
         if step.event:
             self._batch.append(step.event)
-        if not step.position or step.position < self._position:
+        if not step.position:
+            return
+        batch, self._batch = self._batch, []
+        if step.position < self._position:
             return
         if step.position.epoch > head.epoch:
-            raise HistoryGoneError("a new leader may lack writes that the copy has")
-        batch, self._batch = self._batch, []
+            raise NetworkError("the leader has changed")
+        if batch and head.may_lack(step.position):  # a node that has missed the failover serves lost writes
+            raise HistoryGoneError(f"the leader may lack the write {step.position}")
         if self._draft and step.position.version <= head.last_version:
-            self._draft.apply(batch)
+            self._draft = self._draft.after(batch)
             batch = []
         if self._draft and step.position.version >= head.last_version:
             draft, self._draft = self._draft, None
-            await self._publish(differences(self.contents.copy(), draft.copy(), step.position))
+            await self._replace(draft, step.position)
         await self._publish(batch)
         self._position = step.position
 
     async def _publish(self, events: list[Event]) -> None:
-        if not events:
-            return
+        if events:
+            old = self.contents
+            await self._show(
+                old.after(events), lambda: [replace(each, previous=old.get(each.entry.key)) for each in events]
+            )
+
+    async def _replace(self, new: Contents, position: Revision) -> None:
+        old = self.contents
+        await self._show(new, lambda: differences(old.copy(), new.copy(), position))
+
+    async def _show(self, new: Contents, describe: Callable[[], list[Event]]) -> None:
+        """Calls `describe` only if there is a listener for the events."""
         async with self._turn:
+            events = describe() if self._listeners else []
             if not self.closed:
-                self.contents.apply(events)
+                self.contents = new
             for listener in self._listeners.copy():
-                if not self.closed:
+                if events and not self.closed:
                     await self._notify_in_background(listener, events.copy())
 
     async def _notify(self, listener: Listener, events: list[Event]) -> None:

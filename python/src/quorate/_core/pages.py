@@ -5,7 +5,7 @@ from __future__ import annotations
 from operator import index
 from typing import Any, Callable, Generic, TypeVar
 
-from .._operations import Quorum, checked_key
+from .._operations import Quorum, checked_key, checked_limit
 from .._values import Entry, Revision
 from .http import Request, Response
 from .scope import Scope
@@ -62,8 +62,7 @@ def entries(
     values: bool,
     min_version: Revision | None,
 ) -> Pages[Entry]:
-    if limit is not None and limit < 0:
-        raise ValueError(f"limit={limit}: give 0 or more, or None for all keys")
+    limit = checked_limit(limit)
     query = {
         "prefix": prefix,
         "after": after,

@@ -30,8 +30,9 @@ class Identity(NamedTuple):
 class Route:
     """A node that has responded, with its status at that time."""
 
-    def __init__(self, endpoint: Endpoint, status: dict[str, Any]) -> None:
+    def __init__(self, endpoint: Endpoint, status: dict[str, Any], is_direct: bool) -> None:
         self.endpoint = endpoint
+        self.is_direct = is_direct  # whether the status has passed no proxy
         self.status = status
         self.leads = bool(status["role"] == "leader" and status.get("serving", True))
         self.sequenced = bool(status.get("sequenced_writes"))
@@ -88,7 +89,7 @@ def _interpret(response: Response, endpoint: Endpoint, expected: Identity | None
     if response.status == 200 and "role" in status and "incarnation" in status:
         if expected and not expected.matches(status):
             return UnavailableError(f"{endpoint} belongs to another cluster")
-        return Route(endpoint, status)
+        return Route(endpoint, status, response.is_direct)
     detail = status.get("detail", f"status {response.status} is not a node's response: check the URL and the proxy")
     kind = RejectedError if response.status in (401, 403, 426) else UnavailableError
     return kind(f"{endpoint}: {detail}", status)

@@ -28,5 +28,14 @@ def single_request(operation: Op, query: Mapping[str, object], hold: float = 0) 
 
 
 def batch_request(operations: Sequence[Op], query: Mapping[str, object]) -> Request:
-    body = _encode_json([operation._json() for operation in operations]).encode()
+    return encoded_batch_request([encode_items(operations)], query)
+
+
+def encode_items(operations: Sequence[Op]) -> bytes:
+    """A part of the body of a batch."""
+    return _encode_json([operation._json() for operation in operations])[1:-1].encode()
+
+
+def encoded_batch_request(parts: Sequence[bytes], query: Mapping[str, object]) -> Request:
+    body = b"[%b]" % b",".join(parts)
     return Request("POST", "/v1/batch", encode_query(query), "Content-Type: application/json\r\n", body)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._errors import UnavailableError
-from .._values import Entry, Revision
+from .._values import Revision
+from .contents import Contents
 from .head import Head, read_head
 from .pages import entries
 from .scope import Scope
@@ -19,7 +20,7 @@ class Snapshot:
     So they are exact only once a watch has replayed the writes in between.
     """
 
-    entries: dict[str, Entry]
+    contents: Contents
     revision: Revision
     head: Head
     is_one_moment: bool  # whether the entries are from a single page
@@ -34,4 +35,4 @@ async def load(store: Store, prefix: str, before: Head, scope: Scope) -> Snapsho
     head = await read_head(store, scope)
     if not head.continues(before) or not revision:
         raise UnavailableError("the leader has changed while the keys were listed")
-    return Snapshot({entry.key: entry for entry in listed}, revision, head, is_one_moment)
+    return Snapshot(Contents.of(listed), revision, head, is_one_moment)

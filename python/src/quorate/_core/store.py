@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Sequence
+from functools import partial
 from typing import Any
 
 from .._errors import QuorateError, RejectedError
@@ -27,9 +28,10 @@ class Store:
         self.claim_limits = ClaimLimits(calls.runtime) if calls.runtime.max_calls else None
 
     async def get(self, key: str, scope: Scope | None = None) -> Entry | None:
-        request = Request("GET", key_path(checked_key(key)), "consistency=confirmed")
+        key = checked_key(key)
+        request = Request("GET", key_path(key), "consistency=confirmed", takes_plain=True)
         try:
-            return await self.calls.read(request, self._parse_entry, scope)
+            return await self.calls.read(request, partial(self._parse_entry, key), scope)
         except RejectedError as error:
             if is_absent_key(error):
                 self.seen.observe_absent(error.problem.get("revision"))
@@ -41,9 +43,9 @@ class Store:
         path, minimum = key_path(key), self.seen.revision
         if not self.calls.closed and (follower := await self.calls.router.find_follower()):
             query = {"consistency": "local", "min_version": minimum if any(minimum) else None}
-            request = Request("GET", path, encode_query(query))
+            request = Request("GET", path, encode_query(query), takes_plain=True)
             try:
-                return await self.calls.read_from(follower, request, self._parse_entry)
+                return await self.calls.read_from(follower, request, partial(self._parse_entry, key))
             except QuorateError as error:
                 if is_absent_key(error):
                     self.seen.observe_absent(error.problem.get("revision"))
@@ -54,10 +56,10 @@ class Store:
 
     async def write(self, operation: Op, w: Quorum, scope: Scope | None = None) -> WriteResult:
         """Sends a put or a delete."""
-        return await self.calls.write(single_request(operation, {"w": w}), [operation], self._parse_write, scope)
+        return await self.calls.write(single_request(operation, {"w": w}), [operation], self.parse_write, scope)
 
     def send(self, request: Request, operation: Op, scope: Scope | None) -> Awaitable[WriteResult]:
-        return self.calls.write(request, [operation], self._parse_write, scope)
+        return self.calls.write(request, [operation], self.parse_write, scope)
 
     async def batch(self, operations: Sequence[Op], w: Quorum) -> BatchResult:
         kinds = {operation._fields["op"] for operation in operations}
@@ -65,26 +67,31 @@ class Store:
 
         def parse(response: Response) -> BatchResult:
             body = response.json() if kinds - {"put", "delete"} else {"results": []}
-            if not writes:
-                self._observe_reads(body)
-            return BatchResult(self._parse_write(response) if writes else None, body["results"])
+            if writes:
+                return BatchResult(self.parse_write(response), body["results"])
+            return BatchResult(None, body["results"], self._observe_reads(body))
 
         request = batch_request(operations, {"w": w})
         return await (self.calls.write(request, operations, parse) if writes else self.calls.read(request, parse))
 
-    def _observe_reads(self, body: dict[str, Any]) -> None:
-        for result in body["results"]:
-            if "revision" in result:
-                self.seen.observe(Revision.parse(result["revision"]))
-            else:
-                self.seen.observe_absent(body.get("revision"))
+    def _observe_reads(self, body: dict[str, Any]) -> list[Revision | None]:
+        """Returns the revision of each result."""
+        revisions = [Revision.parse(result["revision"]) if "revision" in result else None for result in body["results"]]
+        if newest := max(filter(None, revisions), default=None):
+            self.seen.observe(newest)
+        if not all(revisions):
+            self.seen.observe_absent(body.get("revision"))
+        return revisions
 
-    def _parse_entry(self, response: Response) -> Entry:
-        entry = Entry.from_json(response.json())
+    def _parse_entry(self, key: str, response: Response) -> Entry:
+        if response.takes_plain and response.content_type == "application/octet-stream":
+            entry = Entry(key, bytes(response.take_body()), Revision.parse(response.headers["etag"][1:-1]))
+        else:
+            entry = Entry.from_json(response.json())
         self._observe(entry.revision)
         return entry
 
-    def _parse_write(self, response: Response) -> WriteResult:
+    def parse_write(self, response: Response) -> WriteResult:
         written = WriteResult.from_json(response.json())
         self._observe(written.revision)
         return written

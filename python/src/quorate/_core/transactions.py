@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Iterable
 from typing import Callable, TypeVar
 
 from .._errors import ConditionFailedError, QuorateError, UnavailableError, UnknownOutcomeError
@@ -34,15 +34,32 @@ class Attempt:
         self._w = w
         self._reads: dict[str, Entry | None] = {}
         self._writes: dict[str, Op] = {}
+        self._read_requests = 0
         self._ended = False
 
     async def get(self, key: str) -> Entry | None:
         self._check_open()
         key = checked_key(key)
+        if key not in self._reads and key not in self._writes:
+            self._read_requests += 1
+            self._reads.setdefault(key, await self._store.get(key))  # of concurrent reads, the first one counts
+        return self._known(key)
+
+    async def get_all(self, keys: Iterable[str]) -> dict[str, Entry]:
+        self._check_open()
+        if isinstance(keys, str):
+            raise TypeError(f"{keys!r} is one key: give a list of keys, or call get")
+        wanted = dict.fromkeys(map(checked_key, keys))
+        if unread := [key for key in wanted if key not in self._reads and key not in self._writes]:
+            self._read_requests += 1
+            result = await self._store.batch([Op.get(key) for key in unread], None)
+            for position, key in enumerate(unread):
+                self._reads.setdefault(key, result.entry(position))
+        return {key: entry for key in wanted if (entry := self._known(key))}
+
+    def _known(self, key: str) -> Entry | None:
         if written := self._writes.get(key):
             return None if written._value is None else Entry(key, written._value, Revision(0, 0))
-        if key not in self._reads:
-            self._reads.setdefault(key, await self._store.get(key))  # of concurrent reads, the first one counts
         return self._reads[key]
 
     def write(self, operation: Op) -> None:
@@ -77,7 +94,7 @@ class Attempt:
             raise RuntimeError("the transaction has ended: use it only within its function")
 
     async def _validate_reads(self) -> None:
-        if len(self._reads) > 1:  # a single read shows one moment
+        if len(self._reads) > 1 and self._read_requests > 1:  # one key, or one request, shows one moment
             await self._commit({})
 
     async def _commit(self, writes: dict[str, Op]) -> None:
