@@ -19,6 +19,7 @@ import { acquire } from "./core/acquisition.js";
 import { Calls } from "./core/calls.js";
 import type { Claim } from "./core/claim.js";
 import { ClaimKey, publishedValue } from "./core/claim-key.js";
+import { GroupWriter } from "./core/group-writer.js";
 import { Candidate, Registrant } from "./core/keeper.js";
 import { LeaderPoller } from "./core/lag.js";
 import { HeldLease, HeldLock, runWithLock } from "./core/locks.js";
@@ -190,6 +191,31 @@ export class Client implements AsyncDisposable {
   async batch(operations: Iterable<Op>, options: WriteOptions = {}): Promise<BatchResult> {
     checkOptions(options, WRITE);
     return this.#store.batch(Op.items(operations), options.w, callScope(options));
+  }
+
+  /**
+   * Applies any number of groups in order, each atomically, and returns the result of each. The client packs the groups
+   * into requests that fit the limits. A group that is refused does not stop the others. Any other failure ends the call.
+   *
+   * @param groups Each is like a batch without gets, and writes at least one key.
+   * @throws {GroupsFailedError} Some groups have failed, or the call was aborted halfway. It has the outcome of each.
+   * @example
+   * ```ts
+   * const names = ["bash", "curl"];
+   * await client.writeGroups(names.map((name) => [Op.put(`packages/${name}`, "1.0"), Op.put(`new/${name}`, "")]));
+   * ```
+   */
+  async writeGroups(groups: Iterable<Iterable<Op>>, options: WriteOptions = {}): Promise<WriteResult[]> {
+    checkOptions(options, WRITE);
+    const items = [...groups].map((group, index) => {
+      if (!(Symbol.iterator in Object(group))) {
+        throw new TypeError(
+          `the group at index ${index} is not a list of operations: give one such as [Op.put(key, value)]`,
+        );
+      }
+      return Op.items(group);
+    });
+    return new GroupWriter(this.#store, items, options.w, callScope(options)).run();
   }
 
   /**

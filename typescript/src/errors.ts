@@ -1,6 +1,7 @@
 /** What a call throws. The class says whether a write may have been applied. */
 
 import { brand } from "./brand.js";
+import type { WriteResult } from "./values.js";
 
 interface Details {
   readonly problem?: Readonly<Record<string, unknown>> | undefined;
@@ -80,6 +81,28 @@ export class LockLostError extends NotAppliedError {
 export class HistoryGoneError extends RejectedError {
   static {
     identify(this, "HistoryGoneError");
+  }
+}
+
+/** Some groups of `writeGroups` have failed. Each group's index is either in `applied` or in `failures`. */
+export class GroupsFailedError extends QuorateError {
+  static {
+    identify(this, "GroupsFailedError");
+  }
+
+  /** The confirmed groups. */
+  readonly applied: ReadonlyMap<number, WriteResult>;
+
+  /** A group with an UnknownOutcomeError may be applied. One that was never sent has an UnavailableError. */
+  readonly failures: ReadonlyMap<number, QuorateError>;
+
+  /** @internal */
+  constructor(applied: ReadonlyMap<number, WriteResult>, failures: ReadonlyMap<number, QuorateError>) {
+    const [[index, cause] = []] = failures;
+    const count = `${failures.size} of ${applied.size + failures.size} groups`;
+    super(`${count} have failed, first the one at index ${index}: ${messageOf(cause)}`, { cause });
+    this.applied = applied;
+    this.failures = failures;
   }
 }
 

@@ -3,8 +3,8 @@
 import type { QuorateError } from "./errors.js";
 import type { Renewed } from "./lease.js";
 import type { Expiry, Op } from "./operations.js";
-import type { CallOptions } from "./options.js";
-import type { BatchResult, Entry, Revision, Value, WatchEvent } from "./values.js";
+import type { CacheListOptions, CallOptions } from "./options.js";
+import type { BatchResult, CacheEvent, Entry, Revision, Value, WatchEvent } from "./values.js";
 
 /** Yields confirmed writes, each once and in order. Leaving a `for await` loop closes the watch. */
 export interface Watch extends AsyncIterableIterator<WatchEvent>, AsyncDisposable {
@@ -42,13 +42,16 @@ export interface Cache extends AsyncDisposable {
   /** Returns all entries at one moment, in the order of their keys. */
   entries(): Map<string, Entry>;
 
+  /** Returns the local entries whose whole keys have a prefix, in the order of their keys. Copies only those. */
+  list(prefix?: string, options?: CacheListOptions): Entry[];
+
   /**
    * Calls the listener with the current keys, and then after each change of the copy: with the events of one write or
    * batch, or with the differences after a reload. The listener is not awaited, and its errors become warnings.
    *
    * @returns A function that removes the listener.
    */
-  addListener(listener: (events: readonly WatchEvent[]) => unknown): () => void;
+  addListener(listener: (events: readonly CacheEvent[]) => unknown): () => void;
 
   /** Stops the updates. Never throws. */
   close(): Promise<void>;
@@ -110,6 +113,9 @@ export interface Transaction {
    * @throws {UnavailableError} No leader was found in time.
    */
   get(key: string): Promise<Entry | undefined>;
+
+  /** Like `get` for up to 1,000 keys, in one request. The map has the given order, and omits absent keys. */
+  getAll(keys: Iterable<string>): Promise<Map<string, Entry>>;
 
   /** Stores a value at the commit, in place of any earlier write of the key in this transaction. */
   put(key: string, value: Value, options?: Expiry): void;

@@ -5,6 +5,7 @@
 export { Client } from "./client.js";
 export {
   ConditionFailedError,
+  GroupsFailedError,
   HistoryGoneError,
   LockLostError,
   NotAppliedError,
@@ -18,4 +19,13 @@ export type { Lease } from "./lease.js";
 export { type AddOptions, type Expiry, Op, type PutOptions } from "./operations.js";
 export type * from "./options.js";
 export type * from "./reports.js";
-export { BatchResult, Entry, Revision, type Value, type WatchEvent, type WriteResult } from "./values.js";
+export {
+  BatchResult,
+  type CacheEvent,
+  Entry,
+  type EntryJson,
+  Revision,
+  type Value,
+  type WatchEvent,
+  type WriteResult,
+} from "./values.js";

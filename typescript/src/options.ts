@@ -132,3 +132,6 @@ export interface LockOptions extends CampaignOptions {
   /** How long to wait for other holders. 0 tries once. Default: no limit. */
   readonly wait?: number | undefined;
 }
+
+/** The options of a listing that also apply to the local entries of a cache. */
+export type CacheListOptions = Pick<ListOptions, "after" | "end" | "reverse" | "limit">;

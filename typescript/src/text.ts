@@ -1,8 +1,20 @@
-/** UTF-8, Base64 and random IDs, without Node's Buffer. */
+/** UTF-8, Base64 and random IDs, in every runtime. */
 
 import { MalformedError } from "./json.js";
 
 const BASE64_STEP = 8192; // bytes for each call of fromCharCode, whose arguments are on the stack
+const SAMPLED_BYTES = 64;
+
+/** The part of Node's Buffer that converts Base64 several times faster than `atob` and `btoa` with their strings. */
+interface Buffers {
+  from(
+    buffer: ArrayBufferLike,
+    offset: number,
+    length: number,
+  ): { toString(encoding: "base64"): string; write(text: string, encoding: "base64"): number };
+}
+
+const globals = globalThis as { readonly Buffer?: Buffers };
 
 // These are created on first use. Jest's jsdom lacks both classes, and its tests must be able to import the package.
 let encoder: InstanceType<typeof TextEncoder> | undefined;
@@ -19,7 +31,23 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
+/** Returns undefined unless the bytes are UTF-8. */
+export function tryDecodeUtf8(bytes: Uint8Array): string | undefined {
+  // An exception is slow, and most binary values soon have a byte that never occurs in UTF-8.
+  if (bytes.subarray(0, SAMPLED_BYTES).some((byte) => byte >= 0xf5)) {
+    return undefined;
+  }
+  try {
+    return decodeUtf8(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
 export function encodeBase64(bytes: Uint8Array): string {
+  if (globals.Buffer) {
+    return globals.Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64");
+  }
   let binary = "";
   for (let start = 0; start < bytes.length; start += BASE64_STEP) {
     binary += String.fromCharCode(...bytes.subarray(start, start + BASE64_STEP));
@@ -28,13 +56,28 @@ export function encodeBase64(bytes: Uint8Array): string {
 }
 
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
+  if (globals.Buffer) {
+    const padding = text.endsWith("==") ? 2 : Number(text.endsWith("="));
+    const bytes = new Uint8Array(Math.floor(((text.length - padding) * 3) / 4));
+    // A Buffer skips invalid characters, which `atob` reports.
+    if (
+      text.length % 4 === 0 &&
+      globals.Buffer.from(bytes.buffer, 0, bytes.length).write(text, "base64") === bytes.length
+    ) {
+      return bytes;
+    }
+  }
   let binary: string;
   try {
     binary = atob(text);
   } catch (cause) {
     throw new MalformedError("expected Base64", { cause });
   }
-  return new Uint8Array(binary.length).map((_, index) => binary.charCodeAt(index));
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < bytes.length; index++) {
+    bytes[index] = binary.charCodeAt(index);
+  }
+  return bytes;
 }
 
 export function areEqual(left: Uint8Array, right: Uint8Array): boolean {

@@ -2,7 +2,7 @@
 
 import { brand } from "./brand.js";
 import { asInteger, asString, type Json, MalformedError, optional } from "./json.js";
-import { decodeBase64, decodeUtf8, encodeUtf8 } from "./text.js";
+import { decodeBase64, decodeUtf8, encodeBase64, encodeUtf8, tryDecodeUtf8 } from "./text.js";
 
 const REVISION = /^(\d{1,15})\.(\d{1,15})$/;
 
@@ -71,6 +71,24 @@ export class Entry {
   get text(): string {
     return decodeUtf8(this.value);
   }
+
+  /** For `JSON.stringify`: has the value as text, or as `valueBase64` if it is not UTF-8. */
+  toJSON(): EntryJson {
+    const text = tryDecodeUtf8(this.value);
+    const value = text === undefined ? { valueBase64: encodeBase64(this.value) } : { value: text };
+    const { key, revision, expiresAtMs, lease } = this;
+    return { key, ...value, revision: revision.toString(), expiresAtMs, lease };
+  }
+}
+
+/** An entry in JSON. It has either `value` or `valueBase64`. */
+export interface EntryJson {
+  readonly key: string;
+  readonly value?: string;
+  readonly valueBase64?: string;
+  readonly revision: string;
+  readonly expiresAtMs?: number | undefined;
+  readonly lease?: string | undefined;
 }
 
 /** A confirmed write that a watch or a cache reports. */
@@ -81,6 +99,12 @@ export interface WatchEvent {
   readonly expired: boolean;
   /** Whether the next event is of the same batch. */
   readonly more: boolean;
+}
+
+/** A change of one key in a cache. */
+export interface CacheEvent extends WatchEvent {
+  /** The entry that the cache had before, or undefined if the key is new to the listener. */
+  readonly previous: Entry | undefined;
 }
 
 /** A confirmed write. */

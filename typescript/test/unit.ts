@@ -19,3 +19,4 @@ import "./unit/response-parser.js";
 import "./unit/signals.js";
 import "./unit/sockets.js";
 import "./unit/tls.js";
+import "./unit/values.js";

@@ -1,14 +1,19 @@
 /** The entries that a live copy shows, and the listeners that learn of their changes. */
 
 import { areEqual, compareKeys } from "../text.js";
-import { Entry, NO_REVISION, type Revision, type WatchEvent } from "../values.js";
+import { type CacheEvent, Entry, NO_REVISION, type Revision, type WatchEvent } from "../values.js";
+import { type KeyRange, SortedKeys } from "./sorted-keys.js";
 
-export type Listener = (events: readonly WatchEvent[]) => unknown;
+export type Listener = (events: readonly CacheEvent[]) => unknown;
 
 type Entries = ReadonlyMap<string, Entry>;
 
+const ALL: KeyRange = { prefix: "", after: "", end: "", reverse: false, limit: Infinity };
+
 export class Contents {
-  readonly #entries = new Map<string, Entry>();
+  #entries = new Map<string, Entry>();
+  /** The keys of the entries. Undefined until a read needs their order. */
+  #order: SortedKeys | undefined;
   /** Wrapped, so that a function that is added twice is also removed twice. */
   readonly #listeners = new Set<{ readonly listener: Listener }>();
   readonly #onError: (error: unknown) => void;
@@ -23,7 +28,12 @@ export class Contents {
 
   /** In the order of the keys. */
   copy(): Map<string, Entry> {
-    return new Map([...this.#entries].sort(([left], [right]) => compareKeys(left, right)));
+    return new Map(this.list(ALL).map((entry) => [entry.key, entry]));
+  }
+
+  list(range: KeyRange): Entry[] {
+    this.#order ??= new SortedKeys(this.#entries.keys());
+    return this.#order.select(range).flatMap((key) => this.#entries.get(key) ?? []);
   }
 
   addListener(listener: Listener): () => void {
@@ -37,16 +47,32 @@ export class Contents {
     this.#listeners.clear();
   }
 
-  /** Changes the entries to the given ones, as one batch whose deletes have this position. */
-  replace(entries: Entries, position: Revision): void {
-    this.publish(differences(this.#entries, entries, position));
+  /** Changes the entries to the given ones, as one batch whose deletes have this position. Keeps the map. */
+  replace(entries: Map<string, Entry>, position: Revision): void {
+    const events = this.#listeners.size > 0 ? differences(this.#entries, entries, position) : [];
+    this.#entries = entries;
+    this.#order = undefined;
+    this.#notifyAll(events);
   }
 
+  /** Shows one write or batch, which has each key once. */
   publish(events: readonly WatchEvent[]): void {
+    const changes = events.map((event) => ({ ...event, previous: this.#entries.get(event.entry.key) }));
+    apply(this.#entries, events);
+    for (const { type, entry, previous } of changes) {
+      if (type === "put" && !previous) {
+        this.#order?.add(entry.key);
+      } else if (type === "delete" && previous) {
+        this.#order?.delete(entry.key);
+      }
+    }
+    this.#notifyAll(changes);
+  }
+
+  #notifyAll(events: readonly CacheEvent[]): void {
     if (events.length === 0) {
       return;
     }
-    apply(this.#entries, events);
     // A listener that is added meanwhile has got these entries already.
     for (const added of Array.from(this.#listeners)) {
       if (this.#listeners.has(added)) {
@@ -55,7 +81,7 @@ export class Contents {
     }
   }
 
-  #notify(listener: Listener, events: readonly WatchEvent[]): void {
+  #notify(listener: Listener, events: readonly CacheEvent[]): void {
     new Promise((resolve) => resolve(listener(events))).catch(this.#onError);
   }
 }
@@ -71,7 +97,7 @@ export function apply(entries: Map<string, Entry>, events: readonly WatchEvent[]
 }
 
 /** The batch that turns one state into another, in the order of the keys. */
-function differences(before: Entries, after: Entries, position: Revision): WatchEvent[] {
+function differences(before: Entries, after: Entries, position: Revision): CacheEvent[] {
   const keys = [...new Set([...before.keys(), ...after.keys()])];
   const changed = keys.filter((key) => !isSameWrite(before.get(key), after.get(key))).sort(compareKeys);
   return changed.map((key, index) => ({
@@ -79,6 +105,7 @@ function differences(before: Entries, after: Entries, position: Revision): Watch
     entry: after.get(key) ?? new Entry(key, new Uint8Array(), position),
     expired: false,
     more: index < changed.length - 1,
+    previous: before.get(key),
   }));
 }
 

@@ -1,6 +1,6 @@
 /** One checked item of a write, and its form in the body of a batch. */
 
-import { decodeUtf8, encodeBase64 } from "../text.js";
+import { encodeBase64, tryDecodeUtf8 } from "../text.js";
 
 /** Durations and revisions are text, as a node takes them. */
 export interface Item {
@@ -44,9 +44,6 @@ function valueField(name: string, value: Uint8Array | undefined): Record<string,
   if (!value) {
     return {};
   }
-  try {
-    return { [name]: decodeUtf8(value) };
-  } catch {
-    return { [`${name}_base64`]: encodeBase64(value) };
-  }
+  const text = tryDecodeUtf8(value);
+  return text === undefined ? { [`${name}_base64`]: encodeBase64(value) } : { [name]: text };
 }

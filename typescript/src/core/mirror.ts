@@ -1,19 +1,20 @@
 /**
  * The state of a live copy: a listing that a watch keeps current.
  *
- * Each connection starts with the leader's head. If that does not continue the last one, the keys are loaded again. The
- * loaded entries stay in a draft until the watch has reached the head, and then replace the copy as one batch.
+ * Each connection starts with the leader's head. If that leader may lack writes that the copy has, the keys are loaded
+ * again. They stay in a draft until the watch has reached the head, and then replace the copy as one batch.
  */
 
-import { checkFunction } from "../arguments.js";
+import { checkedNumber, checkedText, checkFunction, checkOptions } from "../arguments.js";
 import { HistoryGoneError, messageOf, QuorateError, RejectedError, UnavailableError } from "../errors.js";
 import type { Cache } from "../handles.js";
+import type { CacheListOptions } from "../options.js";
 import { type Entry, NO_REVISION } from "../values.js";
 import type { Calls } from "./calls.js";
 import { apply, Contents, type Listener } from "./contents.js";
 import type { Step } from "./events.js";
 import { FailureLog, PAUSE_AFTER_FAILURE_MS } from "./failures.js";
-import { continues, type Head, readHead } from "./head.js";
+import { continues, type Head, inherits, mayLack, readHead } from "./head.js";
 import { Lag, type LeaderPoller } from "./lag.js";
 import { isInterruption, NetworkError } from "./network-error.js";
 import { statusOf } from "./refusals.js";
@@ -89,6 +90,17 @@ export class Mirror implements Cache, Resource {
 
   entries(): Map<string, Entry> {
     return this.#contents.copy();
+  }
+
+  list(prefix = "", options: CacheListOptions = {}): Entry[] {
+    checkOptions(options, ["after", "end", "reverse", "limit"]);
+    return this.#contents.list({
+      prefix: checkedText("the prefix", prefix),
+      after: checkedText("after", options.after ?? ""),
+      end: checkedText("end", options.end ?? ""),
+      reverse: Boolean(options.reverse),
+      limit: Math.floor(checkedNumber("limit", options.limit ?? Infinity, 0)),
+    });
   }
 
   addListener(listener: Listener): () => void {
@@ -177,7 +189,7 @@ export class Mirror implements Cache, Resource {
   async #connect(): Promise<Connection> {
     let head = await readHead(this.#store, this.#scope);
     let loadedAt: number | undefined;
-    if (!this.#head || !continues(head, this.#head)) {
+    if (!this.#canResumeUnder(head)) {
       this.#head = undefined;
       const snapshot = await load(this.#store, this.prefix, head, this.#scope);
       [head, this.#position, this.#draft] = [snapshot.head, snapshot.revision, snapshot.entries];
@@ -192,10 +204,18 @@ export class Mirror implements Cache, Resource {
     }
     // A single page need not wait for the watch to reach the head.
     if (loadedAt !== undefined && this.#draft) {
-      this.#contents.replace(this.#draft, this.#position);
+      this.#contents.replace(new Map(this.#draft), this.#position);
       this.#markFresh(loadedAt);
     }
     return this.#connection;
+  }
+
+  /** A draft may reflect writes after its position, so it needs the same leader. */
+  #canResumeUnder(head: Head): boolean {
+    if (!this.#head) {
+      return false;
+    }
+    return continues(head, this.#head) || (!this.#draft && inherits(head, this.#head, this.#position.version));
   }
 
   async #receive(connection: Connection): Promise<void> {
@@ -229,7 +249,11 @@ export class Mirror implements Cache, Resource {
       return;
     }
     if (position.epoch > head.epoch) {
-      throw new HistoryGoneError("a new leader may lack writes that the copy has");
+      throw new NetworkError("the leader has changed");
+    }
+    // A node that has missed the failover still serves the writes that were lost in it.
+    if (events.length > 0 && mayLack(head, position)) {
+      throw new HistoryGoneError(`the leader may lack the write ${position.toString()}`);
     }
     const draft = this.#draft;
     const belongsToDraft = draft !== undefined && position.version <= head.lastVersion;
@@ -258,7 +282,7 @@ export class Mirror implements Cache, Resource {
   async #pollLeader({ head, lag }: Connection): Promise<void> {
     const poll = await this.#poller.poll(this.#scope);
     if (poll && !continues(poll.head, head)) {
-      throw new HistoryGoneError("the leader has changed, and may lack writes that the copy has");
+      throw new NetworkError("the leader has changed");
     }
     if (poll) {
       lag.onPoll(poll, this.#position.version);

@@ -55,12 +55,17 @@ export function singleRequest(item: Item, query: Query): Request {
 }
 
 export function batchRequest(items: readonly Item[], query: Query): Request {
+  return encodedBatchRequest(items.map(itemToJson), query);
+}
+
+/** Each part has one or more items, separated by commas. */
+export function encodedBatchRequest(parts: readonly string[], query: Query): Request {
   return {
     method: "POST",
     path: "/v1/batch",
     query: encodeQuery(query),
     headers: { "content-type": "application/json" },
-    body: `[${items.map(itemToJson).join(",")}]`,
+    body: `[${parts.join(",")}]`,
     w: query.w,
   };
 }

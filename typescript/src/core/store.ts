@@ -83,7 +83,7 @@ export class Store {
   }
 
   send(request: Request, item: Item, scope: Scope): Promise<WriteResult> {
-    return this.calls.write(request, [item], this.#parseWrite, scope);
+    return this.calls.write(request, [item], this.parseWrite, scope);
   }
 
   batch(items: readonly Item[], w: Quorum | undefined, scope: Scope): Promise<BatchResult> {
@@ -93,7 +93,7 @@ export class Store {
       if (!writes) {
         this.#seen.observeReads(reply.json);
       }
-      return new BatchResult(writes ? this.#parseWrite(reply) : undefined, results);
+      return new BatchResult(writes ? this.parseWrite(reply) : undefined, results);
     };
     const request = batchRequest(items, { w });
     return writes ? this.calls.write(request, items, parse, scope) : this.calls.read(request, parse, scope);
@@ -128,7 +128,7 @@ export class Store {
     return entry;
   };
 
-  readonly #parseWrite = ({ json }: Reply): WriteResult => {
+  readonly parseWrite = ({ json }: Reply): WriteResult => {
     const written = parseWrite(json);
     this.observe(written.revision);
     return written;

@@ -97,6 +97,7 @@ class Attempt implements Transaction {
   readonly #scope: Scope;
   readonly #reads = new Map<string, Entry | undefined>();
   readonly #writes: Map<string, Item>;
+  #readRequests = 0;
   #hasEnded = false;
 
   /** @param writes Is empty, and gets the writes by their keys. */
@@ -109,18 +110,43 @@ class Attempt implements Transaction {
 
   async get(key: string): Promise<Entry | undefined> {
     this.#checkOpen();
-    const written = this.#writes.get(checkedKey(key));
-    if (written) {
-      return written.value && new Entry(key, written.value.slice(), NO_REVISION);
+    if (this.#isUnread(checkedKey(key))) {
+      this.#readRequests++;
+      this.#onRead(key, await this.#store.get(key, this.#scope));
     }
+    return this.#known(key);
+  }
+
+  async getAll(keys: Iterable<string>): Promise<Map<string, Entry>> {
+    this.#checkOpen();
+    if (typeof keys === "string") {
+      throw new TypeError(`${JSON.stringify(keys)} is one key: give a list of keys, or call get`);
+    }
+    const wanted = [...new Set(keys)].map((key) => checkedKey(key));
+    const unread = wanted.filter((key) => this.#isUnread(key));
+    if (unread.length > 0) {
+      this.#readRequests++;
+      const gets = unread.map((key): Item => ({ op: "get", key }));
+      const result = await this.#store.batch(gets, undefined, this.#scope);
+      unread.forEach((key, position) => this.#onRead(key, result.entry(position)));
+    }
+    return new Map(wanted.flatMap((key) => this.#known(key) ?? []).map((entry) => [entry.key, entry]));
+  }
+
+  #isUnread(key: string): boolean {
+    return !this.#reads.has(key) && !this.#writes.has(key);
+  }
+
+  /** Of concurrent reads, the first one counts. */
+  #onRead(key: string, entry: Entry | undefined): void {
     if (!this.#reads.has(key)) {
-      const entry = await this.#store.get(key, this.#scope);
-      // Of concurrent reads, the first one counts.
-      if (!this.#reads.has(key)) {
-        this.#reads.set(key, entry);
-      }
+      this.#reads.set(key, entry);
     }
-    return this.#reads.get(key);
+  }
+
+  #known(key: string): Entry | undefined {
+    const written = this.#writes.get(key);
+    return written ? written.value && new Entry(key, written.value.slice(), NO_REVISION) : this.#reads.get(key);
   }
 
   put(key: string, value: Value, options: Expiry = {}): void {
@@ -162,9 +188,9 @@ class Attempt implements Transaction {
     }
   }
 
-  /** A single read shows one moment. */
+  /** One key, or one request, shows one moment. */
   async #validateReads(): Promise<void> {
-    if (this.#reads.size > 1) {
+    if (this.#reads.size > 1 && this.#readRequests > 1) {
       await this.#commit(new Map());
     }
   }
