@@ -32,6 +32,7 @@ class Cluster:
         self._real = real
         self._log = log
         self._epochs = Epochs(real.json(STATUS)["epoch"])
+        self.lineage: list[dict[str, object]] = [{"id": secrets.token_hex(8), "epoch": self.epoch}]
         for _ in range(size):
             self.add_node(tls)
         self.leader: Node | None = self.nodes[0]
@@ -44,9 +45,13 @@ class Cluster:
         self.nodes.append(Node(self, self._log, tls))
         return self.nodes[-1]
 
-    def elect(self, node: Node) -> None:
-        """Begins a new epoch."""
+    def elect(self, node: Node, inherits: bool = False) -> None:
+        """Begins a new epoch. With `inherits`, its leader reports that it has all writes of the earlier ones."""
         self._epochs.end(self._real.json(STATUS)["last_version"])
+        # Read again, because a stream may have shown a later version in the old epoch meanwhile.
+        ended = {**self.lineage[0], "through": self._real.json(STATUS)["last_version"]}
+        earlier = [ended, *self.lineage[1:]] if inherits else []
+        self.lineage = [{"id": secrets.token_hex(8), "epoch": self.epoch}, *earlier]
         self.leader = node
 
     def requests(self, matches: Callable[[Request], bool]) -> list[Request]:
@@ -97,6 +102,7 @@ class Cluster:
         }
         if node is leader:
             status.update(serving=True, held_back_by=real["held_back_by"], followers=self.followers_of(node))
+            status["lineage"] = [{"through": real["last_version"], **each} for each in self.lineage]
         return Response(200, {"content-type": "application/json"}, encode_json({**status, **node.status}))
 
     def followers_of(self, leader: Node) -> list[dict[str, object]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from typing import Callable, Optional, TypeVar
 
 from .calls import Call, Channel
@@ -69,6 +70,15 @@ class Cache(Handle):
             return self.states()[-1:] == [entries] and state["entries"] == entries and state["current"]
 
         self._wait_for(is_reached, f"the copy is current with {entries}")
+
+    def select(self, prefix: str, reverse: bool = False, limit: int = 100, **bounds: str) -> list[str]:
+        whole = {name: self._channel.prefix + key for name, key in bounds.items()}
+        keys: list[str] = self._call("list", prefix=prefix, reverse=reverse, limit=limit, **whole).succeeds()["keys"]
+        return keys
+
+    def previous_values(self) -> list[dict[str, str | None]]:
+        """For each call of the listener, what the changed keys had before."""
+        return [{each["key"]: each["previous"] for each in message["changes"]} for message in self.notifications]
 
     def becomes_stale(self) -> None:
         self._wait_for(lambda: not self.state()["current"], "the copy is no longer current")
@@ -144,6 +154,13 @@ class Client(Handle):
 
     def copy(self, source: str, key: str) -> Call:
         return self._call("copy", source=source, key=key)
+
+    def join(self, sources: Sequence[str], key: str) -> Call:
+        return self._call("join", sources=[self._channel.prefix + source for source in sources], key=key)
+
+    def write_groups(self, groups: Sequence[Sequence[Message]]) -> Call:
+        whole = [[{**item, "key": self._channel.prefix + item["key"]} for item in group] for group in groups]
+        return self._call("write_groups", groups=whole)
 
     def update(self, key: str, value: str) -> Call:
         return self._call("update", key=key, value=value)

@@ -44,6 +44,9 @@ class Store:
         self._node = node
         self._prefix = prefix
 
+    def whole_key(self, key: str) -> str:
+        return self._prefix + key
+
     def get(self, key: str) -> str | None:
         value: str | None = self._batch([{"op": "get", "key": self._prefix + key}])["results"][0].get("value")
         return value

@@ -52,6 +52,7 @@ UNAUTHORIZED = _problem(
 )
 BEHIND = _problem(504, "this node did not reach min_version=1.2 in time", code="not_reached")
 STORE_FULL = not_applied(_problem(507, "the store takes 1024 bytes of 1024", code="store_full"))
+TOO_LARGE = not_applied(_problem(413, "the body is longer than 1024 bytes, which is the limit", code="too_large"))
 UNSUPPORTED = not_applied(_problem(501, "only chunked is supported", code="unsupported"))
 QUEUE_FULL = not_applied(
     _problem(429, "the writes that wait for their condition take 9 places", ticket="1", code="too_many_waiting")

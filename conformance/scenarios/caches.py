@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import threading
 from typing import Callable
 
@@ -274,3 +275,122 @@ def cache_has_a_write_that_a_new_leader_lacks(s: Stage) -> None:
     s.cluster.elect(s.b)
     s.store.put("a", "1")
     cache.becomes({"a": "1"})
+
+
+def fail_over_without(s: Stage, key: str, **ancestor: object) -> None:
+    """Elects `b`, which lacks the key, and reports the old leadership with these fields."""
+    hide_deletes(s)
+    s.a.stop()
+    s.b.freeze()
+    s.c.freeze()
+    s.store.write({key: None})
+    s.cluster.elect(s.b, inherits=True)
+    s.cluster.lineage[1].update(ancestor)
+    s.b.thaw()
+    s.c.thaw()
+
+
+def inject_put(s: Stage, node: Node, key: str, version: int) -> list[str]:
+    """Makes up an event of the current epoch, after the node's next block. The result is empty once it is sent."""
+    data = {"key": s.store.whole_key(key), "value": "1", "version": version, "epoch": s.cluster.epoch}
+    unsent = [f"id: {s.cluster.epoch}.{version}\nevent: put\ndata: {json.dumps(data)}\n\n"]
+    node.edit_event = lambda block: block + (unsent.pop() if unsent else "")
+    return unsent
+
+
+@scenario
+def cache_gets_an_event_from_before_its_position(s: Stage) -> None:
+    """The copy drops the event, and does not apply it with the next one."""
+    cache = s.client().cache("").opened()
+    earlier = s.store.put("a", "1")
+    cache.becomes({"a": "1"})
+    unsent = inject_put(s, s.a, "old", version_of(earlier) - 1)
+    s.store.put("a", "2")
+    s.wait_for(lambda: not unsent, "the event is sent")
+    s.store.put("a", "3")
+    cache.becomes({"a": "3"})
+
+
+@scenario
+def cache_resumes_after_failovers(s: Stage) -> None:
+    """The keys are not loaded again if the new leader's lineage has all that the copy has seen."""
+    s.store.put("a", "1")
+    cache = s.client().cache("").opened()
+    s.store.put("b", "1")
+    cache.becomes({"a": "1", "b": "1"})
+    s.cluster.elect(s.b, inherits=True)  # the stream goes on
+    s.store.put("a", "2")
+    cache.becomes({"a": "2", "b": "1"})
+    s.b.stop()
+    s.store.write({"b": None})
+    s.cluster.elect(s.a, inherits=True)
+    s.cluster.elect(s.c, inherits=True)
+    s.store.put("c", "1")
+    cache.becomes({"a": "2", "c": "1"})
+    expect_equal(cache.listener_calls(), [{"a": "1"}, {"b": "1"}, {"a": "2"}, {"b": None}, {"c": "1"}])
+    expect_equal(len(s.cluster.requests(is_load)), 1)
+
+
+@scenario
+def cache_is_ahead_of_the_new_leaders_lineage(s: Stage) -> None:
+    """The copy is loaded again if the new leader has inherited less than the copy has seen."""
+    cache = s.client().cache("").opened()
+    lost = s.store.put("lost", "1")
+    cache.becomes({"lost": "1"})
+    fail_over_without(s, "lost", through=version_of(lost) - 1)
+    cache.becomes({})
+
+
+@scenario
+def cache_is_of_another_lineage(s: Stage) -> None:
+    """The copy is loaded again if the new leader continues another leadership, even one with the same epoch."""
+    cache = s.client().cache("").opened()
+    s.store.put("lost", "1")
+    cache.becomes({"lost": "1"})
+    fail_over_without(s, "lost", id="0123456789abcdef")
+    cache.becomes({})
+
+
+@scenario
+def cache_resumes_on_a_node_with_a_lost_write(s: Stage) -> None:
+    """The copy never shows a write of the old epoch that is beyond the new leader's lineage."""
+    cache = s.client().cache("").opened()
+    s.store.put("a", "0")
+    cache.becomes({"a": "0"})
+    unsent = inject_put(s, s.b, "lost", FAR_AHEAD)
+    s.cluster.elect(s.b, inherits=True)
+    s.a.stop()
+    s.wait_for(lambda: not unsent, "the watch moves to the new leader")
+    s.store.put("a", "1")
+    cache.becomes({"a": "1"})
+    cache.never_shows(lambda entries: "lost" in entries, "the lost write")
+
+
+@scenario
+def cache_lists_ranges(s: Stage) -> None:
+    """A range of the copy is that of a listing: in the order of UTF-8, with exclusive bounds, and current."""
+    ordered = ["p/a", "p/b", "p/c", "p/\ufffd", "p/\U0001f600"]
+    s.store.write(dict.fromkeys(["o", "p/b", "p/deleted", *ordered[3:], "q"], "v"))
+    cache = s.client().cache("").opened()
+    expect_equal(cache.select("p/", limit=2), ["p/b", "p/deleted"])
+    s.store.write({"p/c": "v", "p/a": "v", "p/deleted": None})
+    cache.becomes(dict.fromkeys(["o", *ordered, "q"], "v"))
+    expect_equal(cache.select("p/"), ordered)
+    expect_equal(cache.select("p/", reverse=True), ordered[::-1])
+    expect_equal(cache.select("p/", after="p/a", limit=2), ["p/b", "p/c"])
+    expect_equal(cache.select("", after="n", end="p/b"), ["o", "p/a"])
+    expect_equal(cache.select("p/", reverse=True, after="p/c", end="q"), ["p/b", "p/a"])
+    expect_equal(cache.select("p/", after="q"), [])
+
+
+@scenario
+def cache_reports_previous_values(s: Stage) -> None:
+    """The listener gets what the copy had for each key, also after a reload."""
+    s.store.write({"a": "1", "b": "1"})
+    cache = s.client().cache("").opened()
+    s.store.write({"a": "2", "b": None, "c": "1"})
+    cache.becomes({"a": "2", "c": "1"})
+    miss_writes(s, {"a": None, "c": "2"}, forgotten_by=s.cluster.nodes)
+    cache.becomes({"c": "2"})
+    expected = [{"a": None, "b": None}, {"a": "1", "b": "1", "c": None}, {"a": "2", "c": "1"}]
+    expect_equal(cache.previous_values(), expected)

@@ -9,7 +9,7 @@ from ..calls import Call
 from ..checks import expect, expect_equal
 from ..handles import Client
 from ..messages import Request, Response
-from ..rules import ALWAYS, Exchange, Rule, before, is_write, lose_request, lose_response, replace_response
+from ..rules import ALWAYS, Exchange, Rule, before, is_read, is_write, lose_request, lose_response, replace_response
 from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 
 CLUSTER_CLOCK_LAG_MS = 30_000
@@ -234,3 +234,13 @@ def counter_exceeds_a_double(s: Stage) -> None:
     """A sum above 2^53 is exact."""
     s.store.put("n", str(2**53))
     expect_equal(s.client().increment("n").succeeds()["sum"], str(2**53 + 1))
+
+
+@scenario
+def transaction_reads_many_keys(s: Stage) -> None:
+    """Each attempt reads them in one request, and a key that was absent must stay absent."""
+    s.store.write({"a": "1", "c": "3"})
+    s.a.on(is_write, before(lambda: s.store.put("b", "2")))
+    s.client().join(["c", "b", "a"], "joined").succeeds()
+    expect_equal(s.store.get("joined"), "321")
+    expect_equal(len(s.a.requests(is_read)), 2)

@@ -44,7 +44,8 @@ class Process(RealNode):
         self._clients = Path(cleanups.enter_context(tempfile.TemporaryDirectory()), "clients")
         self._accept(TOKEN)
         variables.update(BIND_ADDRESS="127.0.0.1", PORT=str(port), NODE_URL=self.url, LINK_TIMEOUT_MS="60000")
-        variables.update(DATA_DIR="none", AUTH_FILE=str(self._clients), CLUSTER_TOKEN="the-token-of-the-cluster")
+        variables.setdefault("DATA_DIR", "none")
+        variables.update(AUTH_FILE=str(self._clients), CLUSTER_TOKEN="the-token-of-the-cluster")
         command, environment = [*JAVA, "-jar", JAR], {**os.environ, **variables}
         process = subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         cleanups.callback(process.wait)
@@ -96,7 +97,7 @@ class Responses(unittest.TestCase):
     maxDiff = None
     leader: Process
     follower: Process
-    limited: Process  # a leader with the smallest limits
+    limited: Process  # a leader with a disk and the smallest limits
     leaderless: Process
 
     @classmethod
@@ -107,6 +108,7 @@ class Responses(unittest.TestCase):
         cls.leader = Process(cleanups, ROLE="leader", WRITE_QUORUM="1", FOLLOWER_URLS=cls.follower.url)
         limits = {"MAX_STORE_BYTES": "65536", "BACKLOG_BYTES": "1024", "MAX_WAITING_WRITES": "1", "MAX_WATCHES": "1"}
         limits.update(MAX_IDEMPOTENCY_KEYS="1", MAX_CLIENT_SLOTS="0")
+        limits.update(DATA_DIR=cleanups.enter_context(tempfile.TemporaryDirectory()), FSYNC="never")
         cls.limited = Process(cleanups, ROLE="leader", WRITE_QUORUM="0", **limits)
         cls.leaderless.wait_until_ok("/v1/status")
         for node in (cls.leader, cls.follower, cls.limited):
@@ -163,6 +165,9 @@ class Responses(unittest.TestCase):
     def test_store_full(self) -> None:
         self.assert_sent(self.limited, put(body=bytes(100_000)), responses.STORE_FULL)
 
+    def test_too_large(self) -> None:
+        self.assert_sent(self.leader, put(headers={"content-length": str(2 << 20)}, body=b""), responses.TOO_LARGE)
+
     def test_unsupported(self) -> None:
         self.assert_sent(self.leader, put(headers={"transfer-encoding": "gzip, chunked"}), responses.UNSUPPORTED)
 
@@ -204,7 +209,9 @@ class Responses(unittest.TestCase):
         with closing(Cluster(self.leader, lambda _: None, 2, tls=False)) as cluster:
             leader, follower = (RealNode(node.url).json(STATUS) for node in cluster.nodes)
         real_leader, real_follower = self.leader.json(STATUS), self.follower.json(STATUS)
+        real_leader["lineage"] = self.limited.json(STATUS)["lineage"]  # only a leader with a disk has one
         pairs = [(leader, real_leader), (follower, real_follower), (*leader["followers"], *real_leader["followers"])]
+        pairs.append((*leader["lineage"], *real_leader["lineage"]))
         for scripted, real in pairs:
             types = {name: type(value) for name, value in scripted.items()}
             self.assertEqual(types, {name: type(real[name]) for name in scripted})

@@ -10,6 +10,7 @@ import signal
 import sys
 import threading
 import time
+from collections.abc import Sequence
 from concurrent.futures import CancelledError
 from contextlib import suppress
 from datetime import datetime, timezone
@@ -49,9 +50,21 @@ def describe(error: BaseException) -> Message:
 
 def changes(events: list[quorate.Event]) -> list[Message]:
     return [
-        {"type": event.type, "key": event.entry.key, "value": event.entry.text, "revision": str(event.entry.revision)}
+        {
+            "type": event.type,
+            "key": event.entry.key,
+            "value": event.entry.text,
+            "revision": str(event.entry.revision),
+            "previous": event.previous and event.previous.text,
+        }
         for event in events
     ]
+
+
+def operation(key: str, if_absent: bool, value: str | None = None) -> quorate.Op:
+    if value is None:
+        return quorate.Op.check(key, if_absent=if_absent)
+    return quorate.Op.put(key, value, if_absent=if_absent)
 
 
 class Warnings(logging.Handler):
@@ -225,6 +238,21 @@ class Commands:
 
         client.transact(copy)
 
+    def join(self, client: quorate.Client, sources: Sequence[str], key: str) -> None:
+        def join(transaction: quorate.Transaction) -> None:
+            transaction.put(key, "".join(entry.text for entry in transaction.get_all(sources).values()))
+
+        client.transact(join)
+
+    def write_groups(self, client: quorate.Client, groups: Sequence[Sequence[Message]]) -> Message:
+        failures: dict[int, quorate.QuorateError] = {}
+        try:
+            applied = dict(enumerate(client.write_groups([[operation(**item) for item in group] for group in groups])))
+        except quorate.GroupsFailedError as error:
+            applied, failures = error.applied, error.failures
+        results = {index: {"revision": str(write.revision)} for index, write in applied.items()}
+        return {"results": [results.get(index) or describe(failures[index]) for index in range(len(groups))]}
+
     def take(self, client: quorate.Client, key: str) -> Message:
         result = client.batch([quorate.Op.get(key), quorate.Op.delete(key)])
         if result.reads_lost:
@@ -252,6 +280,9 @@ class Commands:
         cache = client.cache(prefix)
         cache.add_listener(lambda events: emit({"from": handle, "changes": changes(events), "entries": texts(cache)}))
         return cache
+
+    def list_of_cache(self, cache: quorate.Cache, prefix: str, **options: Any) -> Message:
+        return {"keys": [entry.key for entry in cache.list(prefix, **options)]}
 
     def state_of_cache(self, cache: quorate.Cache) -> Message:
         since = cache.stale_since

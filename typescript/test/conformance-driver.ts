@@ -4,8 +4,10 @@ import { readFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import {
   type Cache,
+  type CacheEvent,
   Client,
   type Election,
+  GroupsFailedError,
   type Lease,
   type Lock,
   Op,
@@ -38,6 +40,10 @@ interface Command {
   readonly if_absent?: boolean;
   readonly reverse?: boolean;
   readonly after?: string;
+  readonly end?: string;
+  readonly limit?: number;
+  readonly sources: string[];
+  readonly groups: { readonly key: string; readonly value?: string; readonly if_absent: boolean }[][];
   readonly ttl_ms: number;
   readonly grace_ms?: number;
   readonly call: number;
@@ -78,8 +84,24 @@ function describe(error: unknown): object {
   return { error: (error instanceof Error && ERRORS[error.name]) || "other", message: String(error), code };
 }
 
-function changes(events: readonly WatchEvent[]): object[] {
-  return events.map(({ type, entry }) => ({ type, key: entry.key, value: entry.text, revision: entry.revision }));
+function changes(events: readonly (WatchEvent & Partial<CacheEvent>)[]): object[] {
+  return events.map(({ type, entry, previous }) => ({ type, ...entry.toJSON(), previous: previous?.text ?? null }));
+}
+
+async function writeGroups(client: Client, { groups }: Command): Promise<object> {
+  const operations = groups.map((group) =>
+    group.map(({ key, value, if_absent: ifAbsent }) =>
+      value === undefined ? Op.check(key, { ifAbsent }) : Op.put(key, value, { ifAbsent }),
+    ),
+  );
+  try {
+    return { results: (await client.writeGroups(operations)).map(({ revision }) => ({ revision })) };
+  } catch (error) {
+    if (!(error instanceof GroupsFailedError)) {
+      throw error;
+    }
+    return { results: groups.map((_, index) => error.applied.get(index) ?? describe(error.failures.get(index))) };
+  }
 }
 
 const driver: Target = {
@@ -114,6 +136,12 @@ function clientTarget(client: Client): Target {
         }
         transaction.put(key, `${(await transaction.get(source))?.text}`);
       }),
+    join: ({ sources, key }) =>
+      client.transact(async (transaction) => {
+        const found = await transaction.getAll(sources);
+        transaction.put(key, [...found.values()].map((entry) => entry.text).join(""));
+      }),
+    write_groups: (command) => writeGroups(client, command),
     async update({ key, value }) {
       await client.update(key, (entry) => `${entry?.text ?? ""}${value}`);
     },
@@ -179,6 +207,9 @@ function cacheTarget(from: string, cache: Cache): Target {
       const since = cache.staleSince;
       return { entries: entries(), current: cache.isCurrent, stale_ms: since ? Date.now() - since.getTime() : null };
     },
+    list: ({ prefix, after, end, reverse, limit }) => ({
+      keys: cache.list(prefix, { after, end, reverse, limit }).map((entry) => entry.key),
+    }),
     ...closable(cache),
   };
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.BatchResult;
 import io.quorate.client.Event;
 import io.quorate.client.FencedLock;
+import io.quorate.client.GroupsFailedException;
 import io.quorate.client.KeyValue;
 import io.quorate.client.Lease;
 import io.quorate.client.Listing;
@@ -58,7 +59,10 @@ final class Commands {
       case "update" -> update(client(command), key, text(command, "value"));
       case "get_all" -> getAll(client(command), key);
       case "take" -> take(client(command), key);
-      case "list" -> list(command);
+      case "join" -> join(command);
+      case "write_groups" -> writeGroups(command);
+      case "list" ->
+          target(command) instanceof PrefixCache cache ? list(cache, command) : list(command);
       case "watch" -> keep(command, watch(command));
       case "cache" -> keep(command, cache(command));
       case "state" -> state(target(command));
@@ -200,6 +204,71 @@ final class Commands {
         : Messages.object().put("value", result.value(0).map(KeyValue::text).orElse(null));
   }
 
+  private JsonNode join(JsonNode command) throws Throwable {
+    List<String> sources = new ArrayList<>();
+    command.path("sources").forEach(source -> sources.add(source.asText()));
+    Function<Transaction, JsonNode> join =
+        transaction -> {
+          List<String> texts =
+              transaction.getAll(sources).values().stream().map(KeyValue::text).toList();
+          transaction.put(text(command, "key"), String.join("", texts));
+          return Messages.object();
+        };
+    return form.call(
+        client(command),
+        sync -> sync.transact(join),
+        async -> async.transact(join, Quorum.DEFAULT));
+  }
+
+  private JsonNode writeGroups(JsonNode command) throws Throwable {
+    List<List<Operation>> groups = new ArrayList<>();
+    for (JsonNode items : command.path("groups")) {
+      List<Operation> group = new ArrayList<>();
+      items.forEach(item -> group.add(operation(item)));
+      groups.add(group);
+    }
+    ObjectNode result = Messages.object();
+    ArrayNode results = result.putArray("results");
+    try {
+      form.call(
+              client(command),
+              sync -> sync.writeGroups(groups),
+              async -> async.writeGroups(groups, Quorum.DEFAULT))
+          .forEach(write -> results.addObject().put("revision", write.revision().toString()));
+    } catch (GroupsFailedException failed) {
+      for (int index = 0; index < groups.size(); index++) {
+        WriteResult write = failed.applied().get(index);
+        if (write != null) {
+          results.addObject().put("revision", write.revision().toString());
+        } else {
+          Messages.withError(
+              results.addObject(), Objects.requireNonNull(failed.failures().get(index)));
+        }
+      }
+    }
+    return result;
+  }
+
+  private static Operation operation(JsonNode item) {
+    String key = text(item, "key");
+    return conditional(
+        item.has("value") ? Operation.put(key, text(item, "value")) : Operation.check(key), item);
+  }
+
+  private static JsonNode list(PrefixCache cache, JsonNode command) {
+    Listing range =
+        Listing.of(text(command, "prefix"))
+            .after(text(command, "after"))
+            .end(text(command, "end"))
+            .limit(command.path("limit").asLong());
+    ObjectNode result = Messages.object();
+    ArrayNode keys = result.putArray("keys");
+    cache
+        .list(command.path("reverse").asBoolean() ? range.reverse() : range)
+        .forEach(entry -> keys.add(entry.key()));
+    return result;
+  }
+
   private JsonNode list(JsonNode command) throws Throwable {
     Listing all = Listing.of(text(command, "prefix"));
     Optional<Listing> rest = Optional.of(command.path("reverse").asBoolean() ? all.reverse() : all);
@@ -249,10 +318,11 @@ final class Commands {
   private PrefixCache cache(JsonNode command) {
     String handle = text(command, "handle");
     PrefixCache cache = client(command).cache(text(command, "prefix"));
-    cache.addListener(
-        events ->
+    cache.addChangeListener(
+        changes ->
             Messages.send(
-                Messages.withEntries(Messages.withChanges(Messages.from(handle), events), cache)));
+                Messages.withEntries(
+                    Messages.withPreviousValues(Messages.from(handle), changes), cache)));
     return cache;
   }
 

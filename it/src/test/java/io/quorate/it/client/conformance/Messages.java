@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.client.Change;
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.Event;
 import io.quorate.client.HistoryGoneException;
+import io.quorate.client.KeyValue;
 import io.quorate.client.LockLostException;
 import io.quorate.client.PrefixCache;
 import io.quorate.client.QuorateException;
@@ -63,14 +65,27 @@ final class Messages {
   static ObjectNode withChanges(ObjectNode message, List<Event> events) {
     ArrayNode changes = message.putArray("changes");
     for (Event event : events) {
-      changes
-          .addObject()
-          .put("type", event.type() == Event.Type.PUT ? "put" : "delete")
-          .put("key", event.entry().key())
-          .put("value", event.entry().text())
-          .put("revision", event.entry().revision().toString());
+      add(changes, event);
     }
     return message;
+  }
+
+  static ObjectNode withPreviousValues(ObjectNode message, List<Change> ofCache) {
+    ArrayNode changes = message.putArray("changes");
+    for (Change change : ofCache) {
+      add(changes, change.event())
+          .put("previous", change.previous().map(KeyValue::text).orElse(null));
+    }
+    return message;
+  }
+
+  private static ObjectNode add(ArrayNode changes, Event event) {
+    return changes
+        .addObject()
+        .put("type", event.type() == Event.Type.PUT ? "put" : "delete")
+        .put("key", event.entry().key())
+        .put("value", event.entry().text())
+        .put("revision", event.entry().revision().toString());
   }
 
   static ObjectNode withEntries(ObjectNode message, PrefixCache cache) {
