@@ -141,6 +141,21 @@ final class CommandTreeTest {
     assertThat(refusal("delays", "--writes", file)).contains("got '" + file);
   }
 
+  @Test
+  void diffReportsItsDifferencesSilentlyOnceItsReaderHasLeft(@TempDir Path directory)
+      throws IOException {
+    String before = Files.writeString(directory.resolve("old"), "{\"a\":1}").toString();
+    String after = Files.writeString(directory.resolve("new"), "{\"a\":2}").toString();
+    Pipe pipe = Pipe.open();
+    pipe.source().close();
+    try (OutputStream output = Channels.newOutputStream(pipe.sink())) {
+      var errors = new PrintStream(err, true, UTF_8);
+      var terminal = new Terminal(InputStream.nullInputStream(), output, errors, Map.of());
+      assertThat(CommandRunner.run("help", terminal, "diff", before, after)).isOne();
+    }
+    assertThat(err.size()).isZero();
+  }
+
   @ParameterizedTest
   @CsvSource({"version, 0", "token, 1"})
   void lostOutputIsAFailureUnlessItsReaderMayLeave(String name, int afterBrokenPipe)

@@ -129,7 +129,7 @@ public final class CommandRunner {
       if (status == ExitStatus.OK) {
         status = command.statusWithoutOutput(isBrokenPipe(failure));
       }
-      return status == ExitStatus.OK
+      return command.isResult(status)
           ? status
           : fail(terminal, status, "the output cannot be written: " + Transport.reason(failure));
     }

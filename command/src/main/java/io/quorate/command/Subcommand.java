@@ -26,6 +26,11 @@ public interface Subcommand {
   /** Adjusts the parser or the help, where annotations cannot. */
   default void configure(CommandLine line) {}
 
+  /** Whether this status reports a result, and so needs no message. */
+  default boolean isResult(int status) {
+    return status == ExitStatus.OK;
+  }
+
   /** The exit status after a failure for which other commands have this one. */
   default int statusOfFailure(int usual) {
     return usual;

@@ -91,6 +91,11 @@ final class DiffCommand extends ClientCommand {
     return TROUBLE;
   }
 
+  @Override
+  public boolean isResult(int status) {
+    return status != TROUBLE;
+  }
+
   /** Only differences are printed. */
   @Override
   public int statusWithoutOutput(boolean brokenPipe) {
