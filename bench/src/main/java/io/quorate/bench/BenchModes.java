@@ -181,7 +181,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     bench.context().out().println();
     bench.context().out().print(markdown);
     bench.context().out().println("written to " + directory.resolve("features.{json,md}"));
-    return report.anyFailed() ? ExitStatus.FAILED : 0;
+    return bench.context().stop().isRequested() || report.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
   private static Load onlyLoad(Set<Row> requested) throws CommandException {

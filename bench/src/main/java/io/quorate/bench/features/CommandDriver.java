@@ -62,6 +62,10 @@ final class CommandDriver extends InProcessDriver {
     addPrepared(Feature.RESTORE, this::restore);
     addPrepared(Feature.BACKUP_FOLLOW, this::follow);
     addPrepared(Feature.IMPORT, data -> withInput(export(data), "import"));
+    addPrepared(Feature.DIFF, this::diff);
+    addPrepared(
+        Feature.PRUNE,
+        data -> withInput(export(data), "import", "--prune=" + data.prefix(), "--yes"));
     add(Feature.REVERT, data -> writing("revert", data.prefix(), "--at=" + data.filled(), "--yes"));
     add(Feature.DELETE_PREFIX, data -> writing("delete", data.prefix(), "--prefix"));
   }
@@ -85,9 +89,13 @@ final class CommandDriver extends InProcessDriver {
   }
 
   private long printedValues(DataSet data) throws IOException {
+    return data.matches(JsonEntries.values(printedLines()));
+  }
+
+  private List<JsonNode> printedLines() throws IOException {
     try (var entries =
         Json.MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(output.toFile())) {
-      return data.matches(JsonEntries.values(entries.readAll()));
+      return entries.readAll();
     }
   }
 
@@ -122,6 +130,16 @@ final class CommandDriver extends InProcessDriver {
     return () -> {
       batch.run();
       return () -> data.matches(JsonEntries.values(printedJson().path("results")));
+    };
+  }
+
+  private Action diff(DataSet data) throws IOException {
+    Path old = Files.write(files.resolve("input"), export(data));
+    return () -> {
+      quorate.diff(old, data.prefix());
+      return () ->
+          data.matches(
+              JsonEntries.values(printedLines().stream().map(line -> line.path("old")).toList()));
     };
   }
 

@@ -20,6 +20,8 @@ record CommandLine(Bench bench, Path launcher, Endpoint endpoint, Path output) {
   /** The arguments are the input file, the output file and the command. */
   private static final String REDIRECT = "in=$1 out=$2; shift 2; exec \"$@\" <\"$in\" >\"$out\"";
 
+  private static final String EXPECT_STATUS_1 = "\"$@\"; [ $? = 1 ]";
+
   /** The launcher builds a command's jar at its first use, which must not be timed. */
   void build() throws CommandException {
     for (String name : List.of("get", "backup")) {
@@ -36,6 +38,15 @@ record CommandLine(Bench bench, Path launcher, Endpoint endpoint, Path output) {
     bench.run("quorate", command(input, connected(arguments)), Endpoint.RUN_TIMEOUT);
   }
 
+  /** Compares an export with the cluster, and fails unless they differ. */
+  void diff(Path old, String prefix) throws CommandException {
+    List<String> arguments =
+        trusting("diff", old.toString(), endpoint.url().toString(), "--prefix=" + prefix, "--json");
+    List<String> all = new ArrayList<>(List.of("sh", "-c", EXPECT_STATUS_1, "sh"));
+    all.addAll(command(NO_INPUT, arguments));
+    bench.run("quorate", all, Endpoint.RUN_TIMEOUT);
+  }
+
   /** Runs a command that uses only files. */
   void runOffline(String... arguments) throws CommandException {
     bench.run("quorate", command(NO_INPUT, List.of(arguments)), Endpoint.RUN_TIMEOUT);
@@ -47,8 +58,13 @@ record CommandLine(Bench bench, Path launcher, Endpoint endpoint, Path output) {
   }
 
   private List<String> connected(String... arguments) {
-    List<String> all = new ArrayList<>(List.of(arguments));
+    List<String> all = trusting(arguments);
     all.add("--url=" + endpoint.url());
+    return all;
+  }
+
+  private List<String> trusting(String... arguments) {
+    List<String> all = new ArrayList<>(List.of(arguments));
     if (endpoint.authority() != null) {
       all.add("--ca=" + endpoint.authority());
     }

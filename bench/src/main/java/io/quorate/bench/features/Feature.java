@@ -1,5 +1,6 @@
 package io.quorate.bench.features;
 
+import static io.quorate.bench.features.Effect.COMPARES;
 import static io.quorate.bench.features.Effect.CREATES;
 import static io.quorate.bench.features.Effect.DELETES;
 import static io.quorate.bench.features.Effect.LEAVES_NOTHING;
@@ -31,6 +32,8 @@ enum Feature {
   RESTORE(Scale.KEYS, READS),
   BACKUP_FOLLOW(Scale.KEYS, LEAVES_NOTHING),
   IMPORT(Scale.KEYS, CREATES),
+  DIFF(Scale.KEYS, COMPARES),
+  PRUNE(Scale.KEYS, REWRITES),
   REVERT(Scale.KEYS, REWRITES),
   DELETE_PREFIX(Scale.KEYS, DELETES),
   EXPIRE(Scale.KEYS, LEAVES_NOTHING);

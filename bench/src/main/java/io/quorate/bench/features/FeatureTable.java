@@ -8,6 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.client.StopSignal;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.nio.file.Path;
@@ -53,17 +54,27 @@ public final class FeatureTable {
           Interface.TYPESCRIPT, ScriptDriver.typeScriptProgram(bench, root, "feature-driver.js"));
     }
     for (Variant variant : selection.of(Variant.class)) {
+      if (isStopped()) {
+        break;
+      }
       if (variant != Variant.TLS) {
         measure(variant, null);
       } else if (isInstalled(Tool.OPENSSL)) {
         measure(variant, Certificates.generate(bench, root.resolve("docker/certificates")));
       }
     }
+    if (isStopped()) {
+      skipped.add("the remaining rows: " + StopSignal.STOPPED);
+    }
     if (rows.isEmpty() && skipped.isEmpty()) {
       throw CommandException.badUsage(
           "--only: these interfaces have none of these features; name another interface");
     }
     return new FeatureReport(rows, skipped);
+  }
+
+  private boolean isStopped() {
+    return bench.context().stop().isRequested();
   }
 
   private boolean isInstalled(Tool tool) {
@@ -118,10 +129,14 @@ public final class FeatureTable {
         : new ScriptedDriver(bench, Selection.id(language), program, endpoint);
   }
 
-  private void measureFeatures(FeatureTimer timer) throws CommandException {
+  private void measureFeatures(FeatureTimer timer) {
     for (Feature feature : selection.of(Feature.class)) {
       bench.printProgress(Selection.id(feature) + ", " + Selection.id(timer.variant()));
-      rows.addAll(timer.measure(feature));
+      List<FeatureRow> measured = timer.measure(feature);
+      if (isStopped()) {
+        return;
+      }
+      rows.addAll(measured);
     }
   }
 }

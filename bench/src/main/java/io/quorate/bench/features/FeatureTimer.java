@@ -2,7 +2,6 @@ package io.quorate.bench.features;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.engine.client.StopSignal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,8 @@ record FeatureTimer(Bench bench, Fixture fixture, Variant variant, Map<Interface
   /** A cold compiler or a busy machine must not pass for a cost that grows too fast. */
   private static final int CONFIRMING_ROUNDS = 3;
 
-  /** Returns a row for each interface that has the feature. */
-  List<FeatureRow> measure(Feature feature) throws CommandException {
+  /** Returns a row for each interface that has the feature. A stop leaves them incomplete. */
+  List<FeatureRow> measure(Feature feature) {
     List<FeatureRow> rows =
         drivers.entrySet().stream()
             .filter(driver -> driver.getValue().features().contains(feature))
@@ -34,14 +33,11 @@ record FeatureTimer(Bench bench, Fixture fixture, Variant variant, Map<Interface
   }
 
   /** The large size goes first, so that the small one is not slowed by cold code. */
-  private void runRound(Feature feature, List<FeatureRow> rows) throws CommandException {
+  private void runRound(Feature feature, List<FeatureRow> rows) {
     for (Size size : List.of(feature.scale.large, feature.scale.small)) {
       for (FeatureRow row : rows) {
-        if (row.failure() == null) {
+        if (row.failure() == null && !bench.context().stop().isRequested()) {
           runTurn(row, size);
-        }
-        if (bench.context().stop().isRequested()) {
-          throw CommandException.failed(StopSignal.STOPPED);
         }
       }
     }
