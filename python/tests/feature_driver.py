@@ -12,6 +12,7 @@ from typing import Optional, Union
 import quorate
 
 TTL = 30
+PAGE_KEYS = 100
 EVENT_TIMEOUT = 60
 
 # The entries that a run has read, or their number. None if the run only writes.
@@ -53,8 +54,7 @@ class Run:
 
     def transact(self) -> None:
         def rewrite(transaction: quorate.Transaction) -> None:
-            for key in self.keys:
-                transaction.get(key)
+            for key in transaction.get_all(self.keys):
                 transaction.put(key, self.value)
 
         self.client.transact(rewrite)
@@ -77,6 +77,16 @@ class Run:
     def cache(self) -> Result:
         with self.client.cache(self.prefix) as cache:
             return map(cache.get, self.keys)
+
+    def cache_range(self) -> Result:
+        entries: list[quorate.Entry] = []
+        with self.client.cache(self.prefix) as cache:
+            while page := cache.list(self.prefix, after=entries[-1].key if entries else None, limit=PAGE_KEYS):
+                entries += page
+        return entries
+
+    def groups(self) -> None:
+        self.client.write_groups([quorate.Op.put(key, self.value)] for key in self.keys)
 
     def delete_prefix(self) -> None:
         self.client.delete_prefix(self.prefix)
@@ -103,6 +113,8 @@ FEATURES: dict[str, Callable[[Run], Result]] = {
     "watch": Run.watch,
     "watch-large": Run.watch,
     "cache": Run.cache,
+    "cache-range": Run.cache_range,
+    "groups": Run.groups,
     "delete-prefix": Run.delete_prefix,
 }
 

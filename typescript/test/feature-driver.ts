@@ -5,6 +5,7 @@ import { createInterface } from "node:readline";
 import { Client, type Entry, Op } from "quorate";
 
 const TTL_MS = 30_000;
+const PAGE_KEYS = 100;
 
 const [url = "", valueFile = "", ca] = process.argv.slice(2);
 const client = new Client(url, ca === undefined ? {} : { ca: readFileSync(ca) });
@@ -74,8 +75,7 @@ const FEATURES: Record<string, (run: Run) => Promise<Result>> = {
   },
   transact: ({ keys, value }) =>
     client.transact(async (transaction) => {
-      await Promise.all(keys.map((key) => transaction.get(key)));
-      for (const key of keys) {
+      for (const key of (await transaction.getAll(keys)).keys()) {
         transaction.put(key, value);
       }
       return 0;
@@ -94,6 +94,21 @@ const FEATURES: Record<string, (run: Run) => Promise<Result>> = {
     const cache = await client.cache(prefix);
     await cache.close();
     return { [Symbol.iterator]: () => cache.entries().values() };
+  },
+  async "cache-range"({ prefix }) {
+    const cache = await client.cache(prefix);
+    const entries = cache.list(prefix, { limit: PAGE_KEYS });
+    for (let last = entries.at(-1); last;) {
+      const page = cache.list(prefix, { after: last.key, limit: PAGE_KEYS });
+      entries.push(...page);
+      last = page.at(-1);
+    }
+    await cache.close();
+    return entries;
+  },
+  async groups({ keys, value }) {
+    await client.writeGroups(keys.map((key) => [Op.put(key, value)]));
+    return 0;
   },
   "delete-prefix": ({ prefix }) => client.deletePrefix(prefix),
 };

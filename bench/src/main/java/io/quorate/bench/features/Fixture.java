@@ -82,7 +82,9 @@ final class Fixture {
   Revision write(DataSet data, byte[] value) {
     Revision last = data.start();
     for (List<String> keys : data.batches()) {
-      last = client.batch(keys.stream().map(key -> Operation.put(key, value)).toList()).revision();
+      List<Operation> puts = keys.stream().map(key -> Operation.put(key, value)).toList();
+      // As JSON, the largest value would exceed the limit of a batch.
+      last = (puts.size() == 1 ? client.write(puts.get(0)) : client.batch(puts)).revision();
     }
     return last;
   }

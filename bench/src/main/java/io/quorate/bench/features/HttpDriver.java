@@ -42,6 +42,7 @@ final class HttpDriver extends InProcessDriver {
     add(Feature.WATCH, this::watch);
     add(Feature.WATCH_LARGE, this::watch);
     add(Feature.BACKUP, this::snapshot);
+    add(Feature.GROUPS, this::putAll);
     add(Feature.IMPORT, this::putAll);
     add(Feature.DELETE_PREFIX, this::deletePrefix);
     add(Feature.EXPIRE, this::expire);

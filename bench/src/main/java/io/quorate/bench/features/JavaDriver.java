@@ -23,6 +23,7 @@ import java.util.stream.StreamSupport;
 /** The Java client, with its default settings. */
 final class JavaDriver extends InProcessDriver {
   private static final Duration TTL = Duration.ofSeconds(30);
+  private static final int PAGE_KEYS = 100;
 
   private final QuorateClient client;
 
@@ -43,6 +44,8 @@ final class JavaDriver extends InProcessDriver {
     add(Feature.WATCH, this::watch);
     add(Feature.WATCH_LARGE, this::watch);
     add(Feature.CACHE, this::cache);
+    add(Feature.CACHE_RANGE, this::cacheRange);
+    add(Feature.GROUPS, this::groups);
     add(Feature.DELETE_PREFIX, this::deletePrefix);
   }
 
@@ -143,6 +146,24 @@ final class JavaDriver extends InProcessDriver {
     try (PrefixCache cache = client.cache(data.prefix())) {
       return () -> tally(data, cache.entries().values()).keysRead();
     }
+  }
+
+  private Tally cacheRange(DataSet data) {
+    Listing first = Listing.of(data.prefix()).limit(PAGE_KEYS);
+    List<KeyValue> entries = new ArrayList<>();
+    try (PrefixCache cache = client.cache(data.prefix())) {
+      List<KeyValue> page = cache.list(first);
+      while (entries.addAll(page)) {
+        page = cache.list(first.after(page.get(page.size() - 1).key()));
+      }
+    }
+    return tally(data, entries);
+  }
+
+  private Tally groups(DataSet data) {
+    client.writeGroups(
+        data.keys().stream().map(key -> List.of(Operation.put(key, data.value()))).toList());
+    return NOTHING_READ;
   }
 
   private Tally deletePrefix(DataSet data) {
