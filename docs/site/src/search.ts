@@ -62,7 +62,8 @@ export const search: NonNullable<DefaultTheme.Config["search"]> = {
           const isExact = String(stored?.title).toLowerCase().split(" ")[0] === term.replace(".", "");
           const isReference = /\/reference\/(errors|configuration|command-line|metrics)\./.test(id);
           if (isExact && isReference) {
-            return 30;
+            // TLS_CERT must also win against TLS, which is one of its words.
+            return term.startsWith(".") ? 300 : 30;
           }
           return isExact && !id.includes("/http.") ? 0.7 : 0.2;
         },
