@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.client.call.Item;
+import io.quorate.client.http.Request;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +64,10 @@ final class GroupWriter {
             "the group at index "
                 + groups.size()
                 + " has a get, or writes nothing; leave it out, or pass it to execute");
+      }
+      for (Item item : items) {
+        Request.checkEncodable(item.key());
+        Request.checkEncodable(item.lease());
       }
       groups.add(new Group(List.copyOf(operations), items, Item.jsonBytes(items), writes));
     }

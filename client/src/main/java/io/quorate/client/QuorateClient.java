@@ -189,8 +189,8 @@ public final class QuorateClient implements AutoCloseable {
    * limits. A group that is refused does not stop the others. Any other failure ends the call.
    *
    * @param groups each as a {@link #batch(List, Quorum) batch} without gets
-   * @throws IllegalArgumentException if a group has a get or a renewal, or writes nothing. No group
-   *     is then sent
+   * @throws IllegalArgumentException if a group has a get, a renewal or a key with half of a
+   *     surrogate pair, or writes nothing. No group is then sent
    * @throws GroupsFailedException in place of any {@link QuorateException}, with the outcome of
    *     each group
    */

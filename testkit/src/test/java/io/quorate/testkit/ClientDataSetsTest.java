@@ -69,6 +69,9 @@ final class ClientDataSetsTest {
       client.write(Operation.put("attached", "").lease("lease"));
       assertThatThrownBy(() -> client.writeGroups(List.of(first, List.of())))
           .hasMessageContaining("index 1");
+      List<Operation> halfAnEmoji = List.of(Operation.put("\ud83d", "v"));
+      assertThatThrownBy(() -> client.writeGroups(List.of(first, halfAnEmoji)))
+          .isInstanceOf(IllegalArgumentException.class);
       assertThat(client.get("first")).isEmpty();
 
       List<WriteResult> results =

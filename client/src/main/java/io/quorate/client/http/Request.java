@@ -90,10 +90,15 @@ public record Request(String method, String target, Map<String, String> headers,
     return true;
   }
 
-  private static String encode(String text) {
+  /** Throws {@link IllegalArgumentException} unless UTF-8 can represent the text. */
+  public static void checkEncodable(String text) {
     if (!isVisibleAscii(text) && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException("the text has half of a surrogate pair: " + text);
     }
+  }
+
+  private static String encode(String text) {
+    checkEncodable(text);
     StringBuilder encoded = new StringBuilder(text.length() + 8);
     for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
       if (b > 0 && (Character.isLetterOrDigit(b) || "-._*".indexOf(b) >= 0)) {
