@@ -91,7 +91,8 @@ public record EpochState(
   /**
    * This leadership and the ancestors that it continues, newest first. A reader that has followed
    * one of them up to its {@code through} has a prefix of this state's history. The list ends at a
-   * forced promotion, which may revive writes that the reader has seen skipped.
+   * forced promotion, which may revive writes that the reader has seen skipped. It also ends where
+   * a node was known to differ, because the reader may have that node's wrong values.
    *
    * @param lastVersion the newest version of this leadership
    * @param firstEpoch the first epoch after the latest restore, which may have changed the data
@@ -101,7 +102,14 @@ public record EpochState(
         .takeWhile(each -> !each.leadership().isAbandoned())
         .takeWhile(each -> each.leadership().epoch() >= firstEpoch)
         .takeWhile(each -> !wasForcedAfter(each.leadership().epoch()))
+        .takeWhile(each -> !hasDivergedAfter(each.leadership().epoch()))
         .toList();
+  }
+
+  private boolean hasDivergedAfter(long epoch) {
+    return lineage().stream()
+        .map(Ancestor::leadership)
+        .anyMatch(each -> each.isAfterDivergence() && each.epoch() > epoch);
   }
 
   /** Ancestors of lower epochs are not remembered; 0 if all are. */

@@ -14,6 +14,9 @@ public record Leadership(long epoch, long id) {
   /** The top three bytes of the id after a forced promotion: "FRC". */
   private static final long FORCED_TAG = 0x465243L << 40;
 
+  /** The top three bytes of the id after an election that has found a node to differ: "DIV". */
+  private static final long DIVERGENCE_TAG = 0x444956L << 40;
+
   private static final long TAG_MASK = -1L << 40;
 
   /**
@@ -27,6 +30,18 @@ public record Leadership(long epoch, long id) {
   /** Whether the id has the mark of {@link #asForced}, which releases before 1.5 do not set. */
   boolean isForced() {
     return (id & TAG_MASK) == FORCED_TAG;
+  }
+
+  /**
+   * A copy for an election in which a node has reported that its data differs from the majority's.
+   * Readers may have wrong values from that node, above all if it was the leader.
+   */
+  public Leadership asAfterDivergence() {
+    return new Leadership(epoch, DIVERGENCE_TAG | (id & ~TAG_MASK));
+  }
+
+  boolean isAfterDivergence() {
+    return (id & TAG_MASK) == DIVERGENCE_TAG;
   }
 
   /**

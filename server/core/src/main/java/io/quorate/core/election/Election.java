@@ -393,6 +393,8 @@ public final class Election implements ElectionHandle {
         new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
     if (!newCluster && settings.force()) {
       leadership = leadership.asForced();
+    } else if (electorate.anyPeerDiverged()) {
+      leadership = leadership.asAfterDivergence();
     }
     voteCollector =
         new VoteCollector(

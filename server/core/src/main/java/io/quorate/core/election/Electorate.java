@@ -274,6 +274,12 @@ final class Electorate {
                     || reply.votedFor().equals(abandoned)));
   }
 
+  /** Whether a peer has reported in the pre-vote that its data differs from the majority's. */
+  boolean anyPeerDiverged() {
+    return peers().stream()
+        .anyMatch(peer -> peer.preVoteReply != null && peer.preVoteReply.machine().diverged());
+  }
+
   void disregardVotesFor(Leadership candidacy) {
     abandoned = candidacy;
   }

@@ -46,6 +46,14 @@ final class EpochStateTest {
   }
 
   @Test
+  void unbrokenLineageEndsWhereANodeWasKnownToDiffer() {
+    Ancestor successor = new Ancestor(new Leadership(2, 7).asAfterDivergence(), 20);
+    EpochState later = state(3, successor, ancestor(1, 5));
+    assertThat(later.unbrokenLineage(30, 0)).containsExactly(ancestor(3, 30), successor);
+    assertThat(later.wasForcedAfter(0)).isFalse();
+  }
+
+  @Test
   void stateThatBeganEmptySharesNothing() {
     assertThat(state(1).forkFrom(state(9))).isEqualTo(Revision.NONE);
   }
