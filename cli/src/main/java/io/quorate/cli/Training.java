@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.cli.job.Watchdog;
 import io.quorate.command.CommandRunner;
+import io.quorate.command.ExitStatus;
 import io.quorate.command.LoopbackPort;
 import io.quorate.command.Terminal;
 import io.quorate.node.EmbeddedNode;
@@ -31,7 +32,19 @@ public final class Training {
 
   private Training() {}
 
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] arguments) {
+    try {
+      train();
+    } catch (InterruptedException | RuntimeException | Error failure) {
+      failure.printStackTrace(System.err);
+    } finally {
+      // Reached only after a failure. The node's thread would keep the user's command waiting.
+      System.exit(ExitStatus.FAILED);
+    }
+  }
+
+  /** Exits the JVM, unless it throws. */
+  private static void train() throws InterruptedException {
     String port = Integer.toString(LoopbackPort.next());
     String url = "http://" + LoopbackPort.HOST + ":" + port;
     EmbeddedNode.start(Map.of("ROLE", "leader", "DATA_DIR", "none", "PORT", port));
