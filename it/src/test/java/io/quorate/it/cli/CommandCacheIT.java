@@ -48,6 +48,18 @@ final class CommandCacheIT {
   }
 
   @Test
+  void aKilledTrainingIsNotRepeated() throws IOException {
+    Files.writeString(quorate.home().resolve("lib/train-commands"), "echo >>trained");
+    String cache = "sh \"$LIB/class-cache\" commands \"$JAVA_HOME/bin/java\" \"$LIB/quorate.jar\";";
+    quorate.output(cache + cache);
+    String asIfKilledLongAgo =
+        "rm \"$LIB\"/*.cache/*/option; touch -t 202001010000 \"$LIB\"/*.cache/*/lock;";
+
+    assertThat(quorate.output(asIfKilledLongAgo + cache)).isEmpty();
+    assertThat(directory.resolve("trained")).content().hasLineCount(1);
+  }
+
+  @Test
   void eachJarIsTrainedOnceAndOnlyWhereNobodyElseCanWrite() throws IOException {
     Files.writeString(quorate.home().resolve("lib/train-commands"), "echo >>trained; echo \"$1\"");
     String cache = "sh \"$LIB/class-cache\" commands \"$JAVA_HOME/bin/java\" \"$LIB/quorate.jar\";";
