@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,8 @@ public final class Formats {
    * Invisible characters, such as those that reverse the direction of text, and line separators.
    */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+  private static final byte[] HEX_DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
   private Formats() {}
 
@@ -63,7 +64,12 @@ public final class Formats {
 
   /** Writes what {@link #escaped(byte[])} returns, without decoding plain ASCII. */
   public static void writeEscaped(OutputStream out, byte[] value) throws IOException {
-    out.write(isPlainAscii(value) ? value : escaped(value).getBytes(StandardCharsets.UTF_8));
+    if (isPlainAscii(value)) {
+      out.write(value);
+      return;
+    }
+    String text = utf8(value);
+    out.write(text == null ? hexBytes(value) : escaped(text).getBytes(StandardCharsets.UTF_8));
   }
 
   private static boolean isPlainAscii(byte[] bytes) {
@@ -91,6 +97,9 @@ public final class Formats {
 
   /** As {@link #visible(String)}. All bytes of a value that is not UTF-8 are escaped. */
   public static String visible(byte[] value) {
+    if (isPlainAscii(value)) {
+      return new String(value, StandardCharsets.US_ASCII);
+    }
     String text = utf8(value);
     return text == null ? hex(value) : visible(text);
   }
@@ -106,7 +115,20 @@ public final class Formats {
   }
 
   private static String hex(byte[] bytes) {
-    return HexFormat.of().withPrefix("\\x").formatHex(bytes);
+    return new String(hexBytes(bytes), StandardCharsets.US_ASCII);
+  }
+
+  /** With a prefix, {@code HexFormat} takes several times as long. */
+  private static byte[] hexBytes(byte[] bytes) {
+    byte[] escapes = new byte[4 * bytes.length];
+    int next = 0;
+    for (byte b : bytes) {
+      escapes[next++] = '\\';
+      escapes[next++] = 'x';
+      escapes[next++] = HEX_DIGITS[(b >> 4) & 0xf];
+      escapes[next++] = HEX_DIGITS[b & 0xf];
+    }
+    return escapes;
   }
 
   /** Writes the fields of an entry, named as in the HTTP API. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 final class FormatsTest {
@@ -31,5 +32,23 @@ final class FormatsTest {
   void replacementCharacterIsTextButInvalidBytesAreNot() throws IOException {
     assertThat(written("a\ufffd")).isEqualTo("a\ufffd");
     assertThat(written(new byte[] {'a', -1})).isEqualTo("\\x61\\xff");
+  }
+
+  @Test
+  void everyByteOfABinaryValueHasTheSameEscapeInListsAndReports() throws IOException {
+    byte[] value = new byte[256];
+    for (int i = 0; i < value.length; i++) {
+      value[i] = (byte) i;
+    }
+    String expected = HexFormat.of().withPrefix("\\x").formatHex(value);
+
+    assertThat(written(value)).isEqualTo(expected);
+    assertThat(Formats.visible(value)).isEqualTo(expected);
+  }
+
+  @Test
+  void reportsAlsoEscapeInvisibleCharacters() {
+    assertThat(Formats.visible("plain".getBytes(UTF_8))).isEqualTo("plain");
+    assertThat(Formats.visible("a\u202e".getBytes(UTF_8))).isEqualTo("a\\xe2\\x80\\xae");
   }
 }
