@@ -138,7 +138,9 @@ final class InitCommand implements Subcommand {
       String url = ClusterDirectory.quoted(host.url().toString());
       out.println("  " + terminal.program() + " members --add " + url);
     }
-    out.println("  " + terminal.program() + " status");
+    // A launcher has every command, but server.jar by itself lacks status.
+    String check = terminal.program().endsWith(".jar") ? "members" : "status";
+    out.println("  " + terminal.program() + " " + check);
     List<String> initial = cluster.initialMembers();
     if (initial.size() == 1) {
       out.println(

@@ -25,10 +25,14 @@ final class InitCommandTest {
   @TempDir private Path directory = Path.of("");
 
   private String init(int status, String... arguments) {
+    return init(Map.of(), status, arguments);
+  }
+
+  private String init(Map<String, String> variables, int status, String... arguments) {
     var out = new ByteArrayOutputStream();
     var terminal =
         new Terminal(
-            InputStream.nullInputStream(), out, new PrintStream(out, true, UTF_8), Map.of());
+            InputStream.nullInputStream(), out, new PrintStream(out, true, UTF_8), variables);
     String[] all =
         Stream.concat(Stream.of("init", "--dir=" + directory), Stream.of(arguments))
             .toArray(String[]::new);
@@ -110,6 +114,14 @@ final class InitCommandTest {
     assertThat(text("a/key.pem")).isEqualTo(key);
     assertThat(directory.resolve("c")).doesNotExist();
     assertThat(init(1, "a")).contains("another NODE_URL");
+  }
+
+  @Test
+  @Tag("slow")
+  void theServerJarSuggestsOnlyACommandThatItHas() {
+    assertThat(init(Map.of("QUORATE_COMMAND", "java -jar server.jar"), 0, "a"))
+        .contains("java -jar server.jar members")
+        .doesNotContain("server.jar status");
   }
 
   @ParameterizedTest
