@@ -198,10 +198,17 @@ final class DiffCommand extends ClientCommand {
           .run(entry -> spool.add(DumpEntry.of(entry)));
     } catch (QuorateException failed) {
       throw CommandException.of(
-          TROUBLE, side.label() + ": " + failed.getMessage() + Advice.on(failed), failed);
+          TROUBLE, describe(side, failed.getMessage() + Advice.on(failed)), failed);
     } catch (CommandException failed) {
-      throw new CommandException(TROUBLE, side.label() + ": " + failed.line(), failed.code());
+      throw new CommandException(TROUBLE, describe(side, failed.line()), failed.code());
     }
+  }
+
+  /** The common advice names {@code --url}, which stands only for an omitted NEW. */
+  private String describe(Side side, String failure) {
+    boolean isArgument = side.label().equals("OLD") || newArgument != null;
+    String line = isArgument ? failure.replace("with --url", "in " + side.label()) : failure;
+    return side.label() + ": " + line;
   }
 
   private static void readBackup(Side side, Source.Backup backup, Spool spool, Terminal terminal)

@@ -56,7 +56,7 @@ public final class DumpMarkers {
               + END
               + "; export or copy it again"
               + (mayUsePart
-                  ? ", or pipe it through grep -v " + FIELD + " to import only this part"
+                  ? ", or pipe it through grep -v " + FIELD + " to use only this part"
                   : ""));
     }
   }

@@ -159,6 +159,15 @@ final class DiffTest {
   }
 
   @Test
+  void adviceOnAStoppedNodeNamesTheArgumentThatHasItsUrl() throws IOException {
+    try (LoopbackPort closed = LoopbackPort.reserve()) {
+      String url = "http://" + LoopbackPort.HOST + ":" + closed.number();
+
+      assertThat(store.run("diff", url, "--timeout", "1s").err()).endsWith("one in OLD\n");
+    }
+  }
+
+  @Test
   void tokenOfOneClusterDoesNotGoToTheOther() throws IOException {
     String accounts = files.resolve("accounts").toString();
     String token = store.run("token", "reader", "read", "--file", accounts).out().strip();
