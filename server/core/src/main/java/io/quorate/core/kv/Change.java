@@ -6,6 +6,7 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.OutageHistory;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,11 @@ public record Change(
   }
 
   public static List<Change> dependingOn(Collection<Key> keys) {
-    return keys.stream().map(key -> of(Operation.Basic.DEPEND, key, Condition.NONE)).toList();
+    List<Change> changes = new ArrayList<>(keys.size());
+    for (Key key : keys) {
+      changes.add(of(Operation.Basic.DEPEND, key, Condition.NONE));
+    }
+    return changes;
   }
 
   /** A copy with this grace period; 0 for none. */

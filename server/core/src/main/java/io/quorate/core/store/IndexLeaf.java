@@ -22,20 +22,20 @@ final class IndexLeaf extends IndexNode {
 
   @Override
   int remove(byte[] key) {
-    int at = placeOf(key);
+    int at = search(key);
+    Invariants.check(at >= 0, "the index has each key of the store");
     int number = numbers[at];
     close(at);
     return number;
   }
 
-  void renumber(byte[] key, int number) {
-    numbers[placeOf(key)] = number;
-  }
-
-  private int placeOf(byte[] key) {
-    int at = search(key);
-    Invariants.check(at >= 0, "the index has each key of the store");
-    return at;
+  /** Scans the numbers, because a search by key would read other slots. */
+  void renumber(int before, int now) {
+    int at = size() - 1;
+    while (numbers[at] != before) {
+      at--;
+    }
+    numbers[at] = now;
   }
 
   int numberAt(int at) {

@@ -47,8 +47,7 @@ final class KeyIndex {
     }
     int last = table.size() - 1;
     if (number != last) {
-      byte[] moved = table.get(last).key().bytes();
-      leafOf(moved).renumber(moved, number);
+      leafOf(table.get(last).key().bytes()).renumber(last, number);
     }
     table.remove(number);
   }

@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +103,7 @@ public final class Tombstones {
         next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
       store.markDropped(epoch, next.version());
-      store.remove(next.key(), next.epoch(), next.version());
+      store.remove(Objects.requireNonNull(next.slot), next);
       collected++;
     }
     return collected;

@@ -136,7 +136,9 @@ public final class WritePath implements WritesHandle {
     if (proposer.space().isTakenBySnapshot()) {
       replicator.abandonSnapshotsThatHoldTombstones(nowNanos);
     }
-    retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
+    // Overdue deletes go first. Meanwhile, only the tombstones above the limits are collected.
+    long collectable = expirer().hasBacklog() ? 0 : followers.minAcknowledged();
+    retention.collectTombstones(collectable, followers::isNeededBySnapshot);
   }
 
   /** Ends the pending responses, because this node will never know their outcome. */

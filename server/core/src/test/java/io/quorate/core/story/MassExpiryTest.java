@@ -46,6 +46,21 @@ final class MassExpiryTest extends StoryFixture {
   }
 
   @Test
+  void tombstonesAreCollectedAfterTheLastDelete() throws ReflectiveOperationException {
+    expireAfter(2_000);
+    roundTrips(1, "n1 n2");
+    execute("tick 20 ms");
+    assertThat(deletes()).isLessThan(KEYS);
+    assertThat(node("n0").state().tombstoneFloor()).isLessThanOrEqualTo(KEYS);
+
+    execute("run 1000 ms");
+
+    assertThat(deletes()).isEqualTo(KEYS);
+    assertThat(node("n0").state().store().tombstones()).isZero();
+    assertThat(node("n1").state().store().tombstones()).isZero();
+  }
+
+  @Test
   void fewerDeletesArePendingWhileClientsWrite() throws ReflectiveOperationException {
     expireAfter(100);
     long atTick = deletes();
