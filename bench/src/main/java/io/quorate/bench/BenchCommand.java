@@ -3,6 +3,8 @@ package io.quorate.bench;
 import io.quorate.bench.builds.BuildComparison;
 import io.quorate.bench.features.FeatureTable;
 import io.quorate.bench.features.Selection;
+import io.quorate.bench.latency.Latency;
+import io.quorate.bench.latency.Subject;
 import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.queues.Condition;
 import io.quorate.bench.queues.QueueComparison;
@@ -59,6 +61,8 @@ final class BenchCommand extends LoadCommand {
               + " with --queues; "
               + FeatureTable.DEFAULT_ROUNDS
               + " with --features; "
+              + Latency.DEFAULT_ROUNDS
+              + " with --latency; "
               + Plan.QUICK_ROUNDS
               + " with --quick)")
   private @Nullable String rounds;
@@ -85,6 +89,13 @@ final class BenchCommand extends LoadCommand {
           "instead of the table: what Quorate and etcd serve when they are offered up to ten times"
               + " their capacity of CPU time, the leader's uplink or the disks")
   private boolean overload;
+
+  @Option(
+      names = "--latency",
+      description =
+          "instead of the table: the latency of Quorate, Valkey, etcd and bare Netty at steady rates,"
+              + " up to each one's limit; --only selects systems")
+  private boolean latency;
 
   @Option(
       names = "--queues",
@@ -126,6 +137,9 @@ final class BenchCommand extends LoadCommand {
 
   @Override
   protected int call(Terminal terminal) throws CommandException {
+    if (latency) {
+      return measureLatency(terminal);
+    }
     if (features) {
       return timeFeatures(terminal);
     }
@@ -168,6 +182,21 @@ final class BenchCommand extends LoadCommand {
           }
           return scaling ? modes.curves() : modes.table(requested);
         });
+  }
+
+  private int measureLatency(Terminal terminal) throws CommandException {
+    if (features || queues || overload || scaling || against != null || againstOptions != null) {
+      throw CommandException.badUsage(
+          "--latency takes no --features, --queues, --overload, --scaling, --against or"
+              + " --against-options");
+    }
+    Set<Subject> subjects =
+        only == null ? EnumSet.allOf(Subject.class) : named(only, Subject.class, Subject::id);
+    int roundCount = roundCount(Latency.DEFAULT_ROUNDS);
+    return run(
+        terminal,
+        quick ? Plan.quick(roundCount) : Plan.full(roundCount),
+        modes -> modes.latency(subjects));
   }
 
   private int timeFeatures(Terminal terminal) throws CommandException {

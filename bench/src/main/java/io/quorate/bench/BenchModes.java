@@ -7,6 +7,10 @@ import io.quorate.bench.builds.BuildReport;
 import io.quorate.bench.features.FeatureReport;
 import io.quorate.bench.features.FeatureTable;
 import io.quorate.bench.features.Selection;
+import io.quorate.bench.latency.Latency;
+import io.quorate.bench.latency.LatencyPicture;
+import io.quorate.bench.latency.LatencyReport;
+import io.quorate.bench.latency.Subject;
 import io.quorate.bench.overload.Overload;
 import io.quorate.bench.overload.OverloadPicture;
 import io.quorate.bench.overload.OverloadReport;
@@ -24,6 +28,7 @@ import io.quorate.bench.results.Versions;
 import io.quorate.bench.rows.ApplicationRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
+import io.quorate.charts.draw.Picture;
 import io.quorate.charts.json.Json;
 import io.quorate.command.CommandException;
 import io.quorate.command.ExitStatus;
@@ -114,11 +119,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     write(directory.resolve("overload.json"), Json.pretty(run));
     write(directory.resolve("overload.md"), markdown);
     if (!run.curves().isEmpty()) {
-      try {
-        OverloadPicture.of(run).write(directory);
-      } catch (IOException failed) {
-        throw CommandException.failed("cannot write the chart to " + directory + ": " + failed);
-      }
+      draw(OverloadPicture.of(run));
     }
     bench.context().out().println();
     bench.context().out().print(markdown);
@@ -126,6 +127,34 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     return bench.context().stop().isRequested() || !run.problems().isEmpty()
         ? ExitStatus.FAILED
         : 0;
+  }
+
+  int latency(Set<Subject> subjects) throws CommandException {
+    requireRealDisk();
+    LatencyReport report = Latency.measure(bench, subjects);
+    if (report.hasTurns()) {
+      draw(LatencyPicture.of(report));
+    }
+    publish("latency", Json.pretty(report), report.markdown());
+    return report.failure() == null ? 0 : ExitStatus.FAILED;
+  }
+
+  private void draw(Picture picture) throws CommandException {
+    try {
+      picture.write(directory);
+    } catch (IOException failed) {
+      throw CommandException.failed("cannot write the chart to " + directory + ": " + failed);
+    }
+  }
+
+  /** Writes both forms of a report, and prints the one for people. */
+  private void publish(String name, String json, String tables) throws CommandException {
+    String markdown = heading() + tables;
+    write(directory.resolve(name + ".json"), json);
+    write(directory.resolve(name + ".md"), markdown);
+    bench.context().out().println();
+    bench.context().out().print(markdown);
+    bench.context().out().println("written to " + directory.resolve(name + ".{json,md}"));
   }
 
   private void requireRealDisk() throws CommandException {
@@ -145,12 +174,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     requireRealDisk();
     BuildReport report =
         new BuildComparison(bench, Build.of(jar(), bench.scratch()), other, load).measure();
-    String markdown = heading() + report.markdown();
-    write(directory.resolve("builds.json"), report.json());
-    write(directory.resolve("builds.md"), markdown);
-    bench.context().out().println();
-    bench.context().out().print(markdown);
-    bench.context().out().println("written to " + directory.resolve("builds.{json,md}"));
+    publish("builds", report.json(), report.markdown());
     return 0;
   }
 
@@ -163,24 +187,14 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     }
     QueueReport report =
         new QueueComparison(bench, own, other, RealDisk.fsyncMillis(directory)).measure(conditions);
-    String markdown = heading() + report.markdown();
-    write(directory.resolve("queues.json"), report.json());
-    write(directory.resolve("queues.md"), markdown);
-    bench.context().out().println();
-    bench.context().out().print(markdown);
-    bench.context().out().println("written to " + directory.resolve("queues.{json,md}"));
+    publish("queues", report.json(), report.markdown());
     return report.problems().isEmpty() ? 0 : ExitStatus.FAILED;
   }
 
   int features(Selection selection) throws CommandException {
     requireRealDisk();
     FeatureReport report = new FeatureTable(bench, sources(), selection).measure();
-    String markdown = heading() + report.markdown();
-    write(directory.resolve("features.json"), report.json());
-    write(directory.resolve("features.md"), markdown);
-    bench.context().out().println();
-    bench.context().out().print(markdown);
-    bench.context().out().println("written to " + directory.resolve("features.{json,md}"));
+    publish("features", report.json(), report.markdown());
     return bench.context().stop().isRequested() || report.anyFailed() ? ExitStatus.FAILED : 0;
   }
 

@@ -27,6 +27,7 @@ final class ArchitectureTest {
               "io.quorate.bench.queues",
               "io.quorate.bench.builds",
               "io.quorate.bench.overload",
+              "io.quorate.bench.latency",
               "io.quorate.bench.rows",
               "io.quorate.bench.app",
               "io.quorate.bench.peers",

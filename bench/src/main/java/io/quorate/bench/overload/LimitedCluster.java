@@ -143,7 +143,7 @@ final class LimitedCluster implements AutoCloseable {
   private RetryingClients.Connection connection(NodeUrl leaderUrl, byte[] value) {
     LongFunction<String> keys = number -> "key-" + number % KEYS;
     if (store == Store.ETCD) {
-      return new EtcdGrpcConnection(bench.client().loop(), leaderUrl.port(), keys, value);
+      return EtcdGrpcConnection.puts(bench.client().loop(), leaderUrl.port(), keys, value);
     }
     String fields = " HTTP/1.1\r\ncontent-length: " + value.length + "\r\n";
     return new HttpRequests(

@@ -35,7 +35,6 @@ import org.HdrHistogram.Histogram;
 final class EtcdGrpcClient {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(20);
-  private static final int PREFIX_BYTES = 5;
   static final String STATUS = "grpc-status";
   static final String SUCCESS = "0";
 
@@ -57,15 +56,15 @@ final class EtcdGrpcClient {
   private EtcdGrpcClient(int port, Duration maxPause, Duration length) {
     maxPauseNanos = maxPause.toNanos();
     lengthNanos = length.toNanos();
-    headers = putHeaders(port);
+    headers = headers(port, "Put");
   }
 
-  static Http2Headers putHeaders(int port) {
+  static Http2Headers headers(int port, String method) {
     return new DefaultHttp2Headers()
         .method("POST")
         .scheme("http")
         .authority(LocalCluster.HOST + ":" + port)
-        .path("/etcdserverpb.KV/Put")
+        .path("/etcdserverpb.KV/" + method)
         .add("content-type", "application/grpc")
         .add("te", "trailers");
   }
@@ -84,12 +83,29 @@ final class EtcdGrpcClient {
    * </pre>
    */
   static ByteBuf message(String key, byte[] value) {
-    ByteBuf head = Unpooled.buffer().writeZero(PREFIX_BYTES);
-    writeVarint(head.writeByte(0x0A), key.length());
-    head.writeCharSequence(key, StandardCharsets.US_ASCII);
-    writeVarint(head.writeByte(0x12), value.length);
-    head.setInt(1, head.readableBytes() - PREFIX_BYTES + value.length);
-    return Unpooled.wrappedBuffer(head, Unpooled.wrappedBuffer(value));
+    return message(putRequest(key, value));
+  }
+
+  /** Frames a request, uncompressed. */
+  static ByteBuf message(ByteBuf request) {
+    ByteBuf prefix = Unpooled.buffer().writeByte(0).writeInt(request.readableBytes());
+    return Unpooled.wrappedBuffer(prefix, request);
+  }
+
+  static ByteBuf putRequest(String key, byte[] value) {
+    return Unpooled.wrappedBuffer(keyField(key), field(2, Unpooled.wrappedBuffer(value)));
+  }
+
+  /** The first field of a {@code PutRequest}, and all of a {@code RangeRequest} for one key. */
+  static ByteBuf keyField(String key) {
+    return field(1, Unpooled.copiedBuffer(key, StandardCharsets.US_ASCII));
+  }
+
+  /** A length-delimited field of Protocol Buffers. */
+  static ByteBuf field(int number, ByteBuf content) {
+    ByteBuf head = Unpooled.buffer().writeByte((number << 3) | 2);
+    writeVarint(head, content.readableBytes());
+    return Unpooled.wrappedBuffer(head, content);
   }
 
   private static void writeVarint(ByteBuf out, int number) {

@@ -15,40 +15,56 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls etcd's {@code Put} over gRPC, one call at a time. The first call connects, and the first
- * one after a disconnect reconnects. All state is confined to the event loop.
+ * Calls etcd over gRPC, one call at a time. The first call connects, and the first one after a
+ * disconnect reconnects. All state is confined to the event loop.
  */
-public final class EtcdGrpcConnection implements RetryingClients.Connection {
+public final class EtcdGrpcConnection {
   private static final String NO_RESPONSE = "no response";
 
   private final EventLoop loop;
   private final int port;
-  private final LongFunction<String> keys;
-  private final byte[] value;
-  private final Http2Headers headers;
   private @Nullable Session session;
 
-  /**
-   * @param keys returns the key of each request's number
-   */
-  public EtcdGrpcConnection(EventLoop loop, int port, LongFunction<String> keys, byte[] value) {
+  EtcdGrpcConnection(EventLoop loop, int port) {
     this.loop = loop;
     this.port = port;
-    this.keys = keys;
-    this.value = value;
-    this.headers = EtcdGrpcClient.putHeaders(port);
   }
 
-  @Override
-  public void send(long number, Consumer<@Nullable String> onEnd) {
+  /**
+   * A connection that puts this value.
+   *
+   * @param keys returns the key of each request's number
+   */
+  public static RetryingClients.Connection puts(
+      EventLoop loop, int port, LongFunction<String> keys, byte[] value) {
+    EtcdGrpcConnection connection = new EtcdGrpcConnection(loop, port);
+    Http2Headers headers = EtcdGrpcClient.headers(port, "Put");
+    return new RetryingClients.Connection() {
+      @Override
+      public void send(long number, Consumer<@Nullable String> onEnd) {
+        connection.call(headers, EtcdGrpcClient.message(keys.apply(number), value), onEnd);
+      }
+
+      @Override
+      public void close() {
+        connection.close();
+      }
+    };
+  }
+
+  /**
+   * Sends a message and releases it.
+   *
+   * @param onEnd receives the failure, or null
+   */
+  void call(Http2Headers headers, ByteBuf message, Consumer<@Nullable String> onEnd) {
     if (session == null || !session.connect.channel().isOpen()) {
       session = new Session();
     }
-    session.call(keys.apply(number), onEnd);
+    session.call(headers, message, onEnd);
   }
 
-  @Override
-  public void close() {
+  void close() {
     if (session != null) {
       session.connect.channel().close();
     }
@@ -73,20 +89,20 @@ public final class EtcdGrpcConnection implements RetryingClients.Connection {
       connect.channel().closeFuture().addListener(closed -> endLater(NO_RESPONSE));
     }
 
-    void call(String key, Consumer<@Nullable String> onEnd) {
+    void call(Http2Headers headers, ByteBuf message, Consumer<@Nullable String> onEnd) {
       callback = onEnd;
       // The listener runs before the channel is active, and so before the preface of HTTP/2.
-      connect.addListener(done -> loop.execute(() -> write(key)));
+      connect.addListener(done -> loop.execute(() -> write(headers, message)));
     }
 
-    private void write(String key) {
+    private void write(Http2Headers headers, ByteBuf message) {
       if (!connect.channel().isActive()) {
+        message.release();
         end(NO_RESPONSE);
         return;
       }
       ChannelHandlerContext context = connect.channel().pipeline().context(http2);
       int stream = http2.connection().local().incrementAndGetNextStreamId();
-      ByteBuf message = EtcdGrpcClient.message(key, value);
       http2.encoder().writeHeaders(context, stream, headers, 0, false, context.newPromise());
       http2.encoder().writeData(context, stream, message, 0, true, context.newPromise());
       connect.channel().flush();

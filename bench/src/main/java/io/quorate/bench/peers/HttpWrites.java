@@ -1,8 +1,10 @@
 package io.quorate.bench.peers;
 
+import static io.quorate.bench.peers.Requests.bytes;
+
+import io.quorate.bench.peers.Protocol.Received;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +70,7 @@ public final class HttpWrites implements Protocol {
     return "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64("x".repeat(64)) + "\"}";
   }
 
-  private static String request(String methodAndPath, int port, String body) {
+  static String request(String methodAndPath, int port, String body) {
     return request(methodAndPath, port, "", body);
   }
 
@@ -88,10 +90,6 @@ public final class HttpWrites implements Protocol {
 
   private static String base64(String text) {
     return Base64.getEncoder().encodeToString(bytes(text));
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
   }
 
   @Override

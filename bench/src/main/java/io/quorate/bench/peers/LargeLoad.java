@@ -138,7 +138,7 @@ public final class LargeLoad {
   }
 
   /** The key of the write with this number: {@code user/} and 16 random hexadecimal digits. */
-  static String key(long number, long keys) {
+  public static String key(long number, long keys) {
     return "user/" + HexFormat.of().toHexDigits(scramble(KEY_SEED + number % keys));
   }
 

@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 final class Requests {
   private Requests() {}
 
+  static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
   /** The default keys. */
   static Stream<String> keys() {
     return IntStream.range(0, Wrk.KEYS)
@@ -23,7 +27,7 @@ final class Requests {
   static List<ByteBuffer> forKeys(UnaryOperator<String> request) {
     return keys()
         .map(request)
-        .map(text -> text.getBytes(StandardCharsets.US_ASCII))
+        .map(Requests::bytes)
         .map(bytes -> ByteBuffer.allocateDirect(bytes.length).put(bytes).flip())
         .toList();
   }

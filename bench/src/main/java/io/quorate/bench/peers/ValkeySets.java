@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.peers.Protocol.Received;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,11 +45,11 @@ public final class ValkeySets implements Protocol {
     requests = Requests.forKeys(key -> command("SET", key, value) + waitFor(replicas));
   }
 
-  private static String waitFor(int replicas) {
+  static String waitFor(int replicas) {
     return command("WAIT", Integer.toString(replicas), Integer.toString(WAIT_LIMIT_MILLIS));
   }
 
-  private static String command(String... arguments) {
+  static String command(String... arguments) {
     StringBuilder command = new StringBuilder("*" + arguments.length + "\r\n");
     for (String argument : arguments) {
       command.append('$').append(argument.length()).append("\r\n").append(argument).append("\r\n");
@@ -63,6 +64,11 @@ public final class ValkeySets implements Protocol {
 
   @Override
   public Received read(ByteBuffer received) {
+    return read(received, replicas);
+  }
+
+  /** Checks the response to a write that this many replicas must have. */
+  static Received read(ByteBuffer received, int replicas) {
     int end = received.position();
     for (int at = 0; at < Math.min(end, OK.length); at++) {
       if (received.get(at) != OK[at]) {

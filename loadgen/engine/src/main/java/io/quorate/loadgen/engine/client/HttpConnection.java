@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Closes an abandoned channel without waiting for the result.
  */
-public final class HttpConnection implements AutoCloseable {
+public final class HttpConnection implements Connection {
   private static final long TIMEOUT_CHECK_MILLIS = 100;
 
   private final EventLoop loop;
@@ -77,13 +77,7 @@ public final class HttpConnection implements AutoCloseable {
             });
   }
 
-  /**
-   * Sends a request and releases one reference to it. Calls {@code onResponse} exactly once, on the
-   * event loop, with the complete response or the reason why there is none. Call it only on the
-   * event loop, and only when no request is in flight.
-   *
-   * @param keepsBody whether to keep the body of the response
-   */
+  @Override
   public void send(ByteBuf request, boolean keepsBody, Consumer<Response> onResponse) {
     assert loop.inEventLoop();
     assert callback == null;

@@ -44,6 +44,11 @@ public record Response(
     return new Response(NONE, null, NO_BODY, nowNanos, nowNanos, failure);
   }
 
+  /** A success in a protocol other than HTTP, which has arrived just now. */
+  public static Response ok(long sentNanos) {
+    return new Response(OK, null, NO_BODY, sentNanos, System.nanoTime(), null);
+  }
+
   /** Whether there is a response. */
   public boolean arrived() {
     return failure == null;

@@ -2,13 +2,13 @@ package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.Response;
 import org.jspecify.annotations.Nullable;
 
 /** How a load talks to a store. Called on the event loop. */
 public interface Protocol {
-  HttpConnection connect(NodeUrl node);
+  Connection connect(NodeUrl node);
 
   /** Applies to the following writes. Null zones are the cluster's default. */
   void setQuorum(int quorum, @Nullable Integer zones);

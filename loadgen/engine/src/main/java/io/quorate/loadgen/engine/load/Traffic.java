@@ -3,8 +3,8 @@ package io.quorate.loadgen.engine.load;
 import io.netty.buffer.ByteBuf;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.HttpClient;
-import io.quorate.loadgen.engine.client.HttpConnection;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.workload.Mix;
 import io.quorate.loadgen.engine.workload.Workload;
@@ -141,7 +141,7 @@ public final class Traffic implements AutoCloseable {
     return writesBegun;
   }
 
-  HttpConnection connect(int node) {
+  Connection connect(int node) {
     return protocol.connect(nodes.get(node));
   }
 

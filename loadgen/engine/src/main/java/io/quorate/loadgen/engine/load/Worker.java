@@ -2,7 +2,7 @@ package io.quorate.loadgen.engine.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.loadgen.engine.client.HttpConnection;
+import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.workload.Workload;
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ final class Worker implements Consumer<Response> {
   private static final int REQUEST_BYTES = 512;
 
   private final Traffic traffic;
-  private final @Nullable HttpConnection[] connections;
+  private final @Nullable Connection[] connections;
 
   /** Reused for every request. Invariant: any other reference belongs to a pending write. */
   private ByteBuf request = ByteBufAllocator.DEFAULT.directBuffer(REQUEST_BYTES);
@@ -33,7 +33,7 @@ final class Worker implements Consumer<Response> {
 
   Worker(Traffic traffic, int nodes) {
     this.traffic = traffic;
-    connections = new HttpConnection[nodes];
+    connections = new Connection[nodes];
   }
 
   /** Sends the next request of the mix. No request may be in flight. */
@@ -47,7 +47,7 @@ final class Worker implements Consumer<Response> {
     }
     request.clear();
     int node = traffic.encodeNext(this, request);
-    HttpConnection connection = connections[node];
+    Connection connection = connections[node];
     if (connection == null) {
       connection = traffic.connect(node);
       connections[node] = connection;
@@ -112,7 +112,7 @@ final class Worker implements Consumer<Response> {
       }
     }
     inFlight = false;
-    for (HttpConnection connection : connections) {
+    for (Connection connection : connections) {
       if (connection != null) {
         connection.close();
       }

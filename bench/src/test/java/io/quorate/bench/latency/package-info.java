@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.bench.latency;
+
+import org.jspecify.annotations.NullMarked;
