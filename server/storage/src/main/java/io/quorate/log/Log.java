@@ -143,9 +143,14 @@ public final class Log implements Disk {
     return commit.drain();
   }
 
-  /** Whether the log has grown so much that it should be replaced by a snapshot. */
-  public boolean snapshotDue() {
-    return deletedFile == null && plan.isDue(queue.position(), nanoTime.getAsLong());
+  /**
+   * Whether the log has grown so much that it should be replaced by a snapshot.
+   *
+   * @param uncountedBytes the part of the log that a snapshot would not free
+   */
+  public boolean snapshotDue(long uncountedBytes) {
+    return deletedFile == null
+        && plan.isDue(queue.position() - uncountedBytes, nanoTime.getAsLong());
   }
 
   /**

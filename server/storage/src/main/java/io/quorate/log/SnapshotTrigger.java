@@ -4,6 +4,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Store;
 import io.quorate.log.snapshot.SnapshotTurn;
+import io.quorate.log.snapshot.StoreGrowth;
 import java.util.function.BiConsumer;
 
 /**
@@ -18,11 +19,13 @@ public final class SnapshotTrigger {
   private final Log log;
   private final NodeState state;
   private final BiConsumer<StateHead, Store> begin;
+  private final StoreGrowth growth;
 
   private SnapshotTrigger(Log log, NodeState state, BiConsumer<StateHead, Store> begin) {
     this.log = log;
     this.state = state;
     this.begin = begin;
+    this.growth = new StoreGrowth(state.store().encodedBytes(), log.position(), log.nanoTime());
   }
 
   /**
@@ -39,20 +42,31 @@ public final class SnapshotTrigger {
 
   /** Begins a snapshot if one is due. Call it periodically. */
   public void tick() {
-    if (!log.snapshotDue() && !isDueInTurn()) {
+    growth.tick(log.position(), log.nanoTime());
+    if (!log.snapshotDue(uncountedBytes()) && !isDueInTurn()) {
       return;
     }
     if (!state.incoming().isInProgress()) {
-      begin.accept(state.head(), state.store());
+      beginSnapshot();
     } else if (log.position() > log.scheduler().limitPosition(dataBytes())) {
       state.incoming().startOver();
     }
   }
 
+  private void beginSnapshot() {
+    growth.onSnapshotBegun(state.store().encodedBytes());
+    begin.accept(state.head(), state.store());
+  }
+
+  private long uncountedBytes() {
+    return growth.uncountedBytes(state.store().encodedBytes());
+  }
+
   private boolean isDueInTurn() {
     SnapshotTurn turn = SnapshotTurn.of(state.membership());
+    long position = log.position() - uncountedBytes();
     return !log.isLost()
-        && log.scheduler().isDueInTurn(turn, log.position(), state.lastVersion(), log.nanoTime());
+        && log.scheduler().isDueInTurn(turn, position, state.lastVersion(), log.nanoTime());
   }
 
   private void beforeTransfer() {
@@ -60,8 +74,8 @@ public final class SnapshotTrigger {
         state.incoming().wasInterrupted()
             && !log.isLost()
             && log.scheduler().isDueAfterInterruption(log.position(), dataBytes(), log.nanoTime());
-    if (dueEarly || log.snapshotDue()) {
-      begin.accept(state.head(), state.store());
+    if (dueEarly || log.snapshotDue(uncountedBytes())) {
+      beginSnapshot();
     }
   }
 

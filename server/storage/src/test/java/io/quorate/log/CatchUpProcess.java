@@ -65,7 +65,7 @@ final class CatchUpProcess implements Log.Listener {
   void tick() {
     if (trigger != null) {
       trigger.tick();
-    } else if (log.snapshotDue() && !state.incoming().isInProgress()) {
+    } else if (log.snapshotDue(0) && !state.incoming().isInProgress()) {
       task = log.beginSnapshot(state.head(), state.store());
     }
     log.drain();

@@ -124,7 +124,7 @@ public final class LogProcess implements Log.Listener {
   /** Begins a snapshot when one is due, or does its next step. */
   public void snapshot(LogTally tally) {
     if (run == null) {
-      if (log.snapshotDue() && !state.isInstalling()) {
+      if (log.snapshotDue(0) && !state.isInstalling()) {
         run = log.beginSnapshot(state.stateHead(), state.walk());
         tally.count("snapshots begun");
       }

@@ -127,10 +127,10 @@ final class RealFilesTest {
         log.stored(mutation(version));
         state.stored(mutation(version));
       }
-      assertThat(log.snapshotDue()).isTrue();
+      assertThat(log.snapshotDue(0)).isTrue();
       assertThat(threads.beginSnapshot(state.stateHead(), new Store(HeapRegions.NONE))).isTrue();
       await().until(() -> log.counts().snapshotVersion() == 100);
-      assertThat(log.snapshotDue()).isFalse();
+      assertThat(log.snapshotDue(0)).isFalse();
     }
     Verify.Finding finding = Verify.of(temporary);
     assertThat(finding.valid()).as(finding.text()).isTrue();

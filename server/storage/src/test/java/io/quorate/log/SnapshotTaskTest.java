@@ -84,7 +84,7 @@ final class SnapshotTaskTest {
     complete(process);
     assertThat(storage.list()).doesNotContain(SegmentFormat.name(1), SegmentFormat.name(4));
     assertThat(process.log.counts().logBytes()).isLessThan(before / 2);
-    assertThat(process.log.snapshotDue()).isFalse();
+    assertThat(process.log.snapshotDue(0)).isFalse();
   }
 
   @Test
@@ -118,7 +118,7 @@ final class SnapshotTaskTest {
     appendMutations(process, 5);
     assertThat(process.failed).isNull();
     assertThat(process.persisted).isEqualTo(process.log.position());
-    assertThat(process.log.snapshotDue()).isFalse();
+    assertThat(process.log.snapshotDue(0)).isFalse();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -224,6 +225,11 @@ public final class Store {
   /** Approximate memory of all entries and receipts. */
   public long sizeBytes() {
     return sizeBytes + receipts.sizeBytes();
+  }
+
+  /** Approximate size of the entries in a snapshot. Less than {@link #sizeBytes()}. */
+  public long encodedBytes() {
+    return contentBytes() + MutationCodec.HEADER_BYTES * (keys + tombstones);
   }
 
   /** The size of the entries without their fixed overhead. */

@@ -115,7 +115,7 @@ public enum Variable {
   SNAPSHOT_BYTES(
       "268435456",
       "4096 to 1099511627776",
-      "log size after which, at the latest, a snapshot replaces the log; if the last snapshot is larger, its size is used instead"),
+      "log size after which a snapshot replaces the log; if the last snapshot is larger, its size is used instead; under load, the growth of the store is added"),
   MAX_STORE_BYTES(
       "half of the heap, less if MAX_VALUE_BYTES is large",
       "1024 to 1099511627776",

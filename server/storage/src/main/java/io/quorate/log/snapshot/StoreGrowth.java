@@ -1,0 +1,52 @@
+package io.quorate.log.snapshot;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The part of the log that does not count towards the next snapshot. While a store grows, its new
+ * entries only move from the log into the snapshot, which frees no space and slows the load. Once
+ * the load has ended, the whole log counts again, so that a restart is fast. One thread.
+ *
+ * <p>That part is never larger than the store. So a snapshot still begins well before the log's
+ * {@linkplain SnapshotScheduler#limitPosition limit}.
+ */
+public final class StoreGrowth {
+
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** A log that grows more slowly than this leaves time for snapshots. */
+  private static final long LOAD_BYTES_PER_SECOND = 1 << 20;
+
+  /** The size of the store when the last snapshot began, or when the node started. */
+  private long earlierStoreBytes;
+
+  private long periodStartNanos;
+  private long periodStartPosition;
+  private boolean underLoad;
+
+  public StoreGrowth(long storeBytes, long logPosition, long nowNanos) {
+    earlierStoreBytes = storeBytes;
+    periodStartPosition = logPosition;
+    periodStartNanos = nowNanos;
+  }
+
+  /** Measures how fast the log grows. Call it periodically. */
+  public void tick(long logPosition, long nowNanos) {
+    long elapsedNanos = nowNanos - periodStartNanos;
+    if (elapsedNanos >= PERIOD_NANOS) {
+      long loadBytes = LOAD_BYTES_PER_SECOND * TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
+      underLoad = logPosition - periodStartPosition >= loadBytes;
+      periodStartPosition = logPosition;
+      periodStartNanos = nowNanos;
+    }
+  }
+
+  public void onSnapshotBegun(long storeBytes) {
+    earlierStoreBytes = storeBytes;
+  }
+
+  /** How many bytes of the log do not count, now that the store has this size. */
+  public long uncountedBytes(long storeBytes) {
+    return underLoad ? Math.max(0, storeBytes - earlierStoreBytes) : 0;
+  }
+}
