@@ -217,6 +217,9 @@ final class CatchUp {
         beginSnapshot(follower, incrementalBase(snapshot.head().since()), false);
         return;
       }
+      if (!follower.admitted && snapshot.isNextChunkLast(processOf(follower))) {
+        return;
+      }
       outbox.snapshot(follower.index, snapshot.nextChunk(processOf(follower)));
     }
   }

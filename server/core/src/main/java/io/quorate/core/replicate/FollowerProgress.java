@@ -99,6 +99,12 @@ public final class FollowerProgress implements LagDetector.Position {
   /** A snapshot that a link reset interrupted, and that may be resumed. */
   public @Nullable OutgoingSnapshot interrupted;
 
+  /**
+   * Whether the follower may enter the epoch. Invariant: while this is false, it gets no last chunk
+   * of a snapshot. It could otherwise acknowledge writes while a vote that it has forgotten counts.
+   */
+  boolean admitted;
+
   /** How many snapshots were started. */
   long snapshotAttempts;
 
@@ -184,6 +190,7 @@ public final class FollowerProgress implements LagDetector.Position {
   /** From now on, only what the follower reports anew counts. */
   void forgetAcknowledgements() {
     entered = false;
+    admitted = false;
     acknowledged.clear();
     next = 1;
     snapshot = null;

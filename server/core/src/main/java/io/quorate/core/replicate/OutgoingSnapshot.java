@@ -22,8 +22,11 @@ public final class OutgoingSnapshot {
   /** The chunks that were sent in this session and are not acknowledged, in order. */
   private final ArrayDeque<SnapshotChunk> inFlight = new ArrayDeque<>();
 
-  /** The chunks after {@link #inFlight} that were lost with an earlier session, in order. */
-  private final ArrayDeque<SnapshotChunk> lost = new ArrayDeque<>();
+  /**
+   * The chunks after {@link #inFlight} that were read already, in order: those lost with an earlier
+   * session, and one that waits to be sent.
+   */
+  private final ArrayDeque<SnapshotChunk> unsent = new ArrayDeque<>();
 
   private long inFlightBytes;
 
@@ -79,13 +82,21 @@ public final class OutgoingSnapshot {
             && inFlightBytes < maxBytes);
   }
 
+  /** Reads the next chunk without sending it, and returns whether it ends the snapshot. */
+  boolean isNextChunkLast(ProcessIdentity process) {
+    if (unsent.isEmpty()) {
+      unsent.add(reader.nextChunk(process));
+    }
+    return unsent.getFirst().last();
+  }
+
   /** The next chunk, which is in flight from now on. */
   SnapshotChunk nextChunk(ProcessIdentity process) {
-    SnapshotChunk again = lost.poll();
+    SnapshotChunk read = unsent.poll();
     SnapshotChunk chunk =
-        again == null
+        read == null
             ? reader.nextChunk(process)
-            : new SnapshotChunk(head(), process, again.number(), again.last(), again.mutations());
+            : new SnapshotChunk(head(), process, read.number(), read.last(), read.mutations());
     inFlight.add(chunk);
     inFlightBytes += sizeBytes(chunk);
     return chunk;
@@ -114,12 +125,12 @@ public final class OutgoingSnapshot {
    */
   boolean rewindTo(int number, ProcessIdentity process) {
     while (!inFlight.isEmpty()) {
-      lost.addFirst(inFlight.removeLast());
+      unsent.addFirst(inFlight.removeLast());
     }
     inFlightBytes = 0;
     replies = 0;
-    lost.removeIf(chunk -> chunk.number() < number);
-    int first = lost.isEmpty() ? reader.number() + 1 : lost.getFirst().number();
+    unsent.removeIf(chunk -> chunk.number() < number);
+    int first = unsent.isEmpty() ? reader.number() + 1 : unsent.getFirst().number();
     return number == first || (number < first && process.equals(acknowledgedBy));
   }
 

@@ -362,16 +362,10 @@ public final class Replicator implements ReplicatorHandle {
     }
     follower.entered = reply.leadership().equals(claim.leadership());
     if (!follower.entered) {
-      if (reply.isUninitialised() && !mayEnter(follower, reply.process())) {
-        follower.problem = new FollowerProblem.NoData();
-        return;
-      }
-      follower.state = FollowerState.CATCHING_UP;
-      if (follower.snapshot == null && !catchUp.resume(follower, reply)) {
-        catchUp.beginEntering(follower, reply, settings.containsDataOf(reply.process()));
-      }
+      onNotEntered(follower, reply);
       return;
     }
+    follower.admitted = true;
     onEntered();
     catchUp.acknowledgeReported(follower, reply.appliedVersion());
     if (follower.state == FollowerState.PROBING) {
@@ -380,6 +374,39 @@ public final class Replicator implements ReplicatorHandle {
       catchUp.resume(follower, reply);
     }
     catchUp.pump(follower);
+  }
+
+  /** Sends the snapshot with which the follower enters the epoch, as far as it may get it. */
+  private void onNotEntered(FollowerProgress follower, HeartbeatReply reply) {
+    OutgoingSnapshot snapshot = follower.snapshot;
+    boolean wasAdmitted = snapshot != null && follower.admitted;
+    follower.admitted =
+        wasAdmitted || !reply.isUninitialised() || mayEnter(follower, reply.process());
+    if (!follower.admitted) {
+      follower.problem = new FollowerProblem.NoData();
+      if (!isWorthSendingEarly(follower)) {
+        return;
+      }
+    }
+    follower.state = FollowerState.CATCHING_UP;
+    if (snapshot == null) {
+      if (!catchUp.resume(follower, reply)) {
+        catchUp.beginEntering(follower, reply, settings.containsDataOf(reply.process()));
+      }
+    } else if (!wasAdmitted) {
+      catchUp.sendChunks(follower, snapshot);
+    }
+  }
+
+  /**
+   * Whether the transfer should begin while the follower waits for {@link #mayEnter}: it has
+   * several chunks, and enough others followed this leader lately for that wait to end.
+   */
+  private boolean isWorthSendingEarly(FollowerProgress follower) {
+    long latelyNanos = follower.processSinceNanos - settings.readLeaseNanos();
+    return state.store().sizeBytes() > limits.chunkBytes()
+        && membershipWasCommitted
+        && standing.wasUnchallengedAt(latelyNanos, follower.index);
   }
 
   private void recordPolicy(FollowerProgress follower, HeartbeatReply reply) {

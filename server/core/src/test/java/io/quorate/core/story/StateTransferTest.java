@@ -103,6 +103,30 @@ final class StateTransferTest {
   }
 
   @Test
+  void wipedNodeGetsItsDataDuringTheWaitButEntersOnlyAfterIt() throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    exceedHistory();
+
+    execute("wipe n2", "restart n2", "run 300 ms");
+    assertThat(node("n2").state().store().keys()).isGreaterThan(90);
+    assertThat(node("n2").state().isUninitialised()).isTrue();
+
+    execute("put late=1 w=1 at n0", "run 2000 ms");
+    assertThat(node("n2").state().isUninitialised()).isFalse();
+    assertThat(holds("n2", "late")).isTrue();
+  }
+
+  @Test
+  void wipedNodesGetNoDataFromALeaderThatNobodyElseFollows() throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    exceedHistory();
+
+    execute("crash n1", "run 3000 ms", "wipe n2", "restart n2", "run 3000 ms");
+
+    assertThat(node("n2").state().store().keys()).isZero();
+  }
+
+  @Test
   void watchResumesIfTheCandidateHasMissedAnEpoch() throws ReflectiveOperationException {
     execute("start n0 n1 n2", "crash n1", "transfer leadership from n0 to n2", "run 500 ms");
     execute("transfer leadership from n2 to n0", "run 500 ms");

@@ -114,6 +114,12 @@ public final class RuleMutants {
             "follower.processSinceNanos = nowNanos;",
             "if (follower.processSinceNanos == 0) { follower.processSinceNanos = nowNanos; }"),
         Mutant.of(
+            "a wiped node gets its last chunk during the wait",
+            Invariant.REFILLED_AFTER_ITS_VOTES,
+            "CatchUp.java",
+            "!follower.admitted && snapshot.isNextChunkLast(processOf(follower))",
+            "false"),
+        Mutant.of(
             "a candidate counts its own vote before that is persisted",
             Invariant.VOTES_ARE_VALID,
             "VoteCollector.java",

@@ -62,7 +62,8 @@ final class ReadLeaseRules implements Observer {
   /**
    * A node that has lost its data may have voted for a successor. That vote has expired, and the
    * successor has failed, if enough others follow the leader a read lease after the node's return.
-   * A forced leader may lack those others, but only until it serves.
+   * A forced leader may lack those others, but only until it serves. The node enters the epoch with
+   * the last chunk.
    */
   @Override
   public void onRequestSent(PeerRequest request) {
@@ -73,6 +74,7 @@ final class ReadLeaseRules implements Observer {
     Ledger ledger = leader.ledger;
     FollowerRecord empty = Objects.requireNonNull(leader.of(request.receiver()));
     if (!empty.uninitialised
+        || !chunk.last()
         || !admitted.computeIfAbsent(ledger, first -> new HashSet<>()).add(chunk.process())
         || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
         || (ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos())) {
