@@ -33,7 +33,7 @@ final class FailoverRehearsalIT {
   @TempDir private Path classLogs = Path.of("");
 
   @Test
-  void onlyNewNodesRehearseAndDoSoBeforeTheyJoin() throws IOException {
+  void onlyNodesOfANewClusterRehearseAndDoSoBeforeTheyJoin() throws IOException {
     // This read lease is not shortened, so a busy machine causes no election before the kill.
     ProcessCluster cluster =
         nodes.processes(
@@ -56,6 +56,11 @@ final class FailoverRehearsalIT {
     assertThat(loadedClasses(restarted))
         .anyMatch(line -> line.contains("NodeLogContext"))
         .noneMatch(line -> line.contains("InProcessChannels"));
+
+    restarted.kill();
+    restarted.wipe();
+    restarted.start();
+    assertThat(restarted.printedSinceStart()).contains("joins without a failover rehearsal");
   }
 
   private void assertFailoverLoadsFewClasses(ProcessNode leader, List<ProcessNode> followers)

@@ -137,7 +137,6 @@ final class NodeRuntime {
                             + " is not available on this machine; takes auto or nio"));
     Addresses configured = Addresses.of(config, config.port());
     Credentials credentials = credentials(config, configured);
-    StartupRehearsal.runIfNew(config);
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
     NodeScope.onClose(credentials::close);
     NodeScope.onClose(() -> close(loops));
@@ -148,6 +147,7 @@ final class NodeRuntime {
             config.clusterUrls(),
             config.limits().linkTimeoutNanos(),
             DescriptorBudget.ofThisNode().forwardingConnections(config.eventLoops()));
+    StartupRehearsal.runIfNew(config, toLeader, loops.next());
     HttpOptions options = config.http().with(config.http().origins().withOwn(configured.urls()));
     HttpServer http =
         new HttpServer(

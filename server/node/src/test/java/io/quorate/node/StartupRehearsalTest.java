@@ -10,6 +10,7 @@ import io.quorate.node.config.NodeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,16 @@ final class StartupRehearsalTest {
   void nodeWithoutElectionsDoesNotWait() throws InvalidVariableException {
     assertThat(appliesWith(Map.of("FAILOVER", "manual"))).isFalse();
     assertThat(appliesWith(Map.of("DATA_DIR", "none"))).isFalse();
+  }
+
+  @Test
+  void classCacheIsRecognizedButItsTrainingIsNot() {
+    assertThat(StartupRehearsal.namesClassCache(List.of("-Xmx1g", "-XX:AOTCache=a"))).isTrue();
+    assertThat(StartupRehearsal.namesClassCache(List.of("-XX:SharedArchiveFile=a"))).isTrue();
+    assertThat(
+            StartupRehearsal.namesClassCache(
+                List.of("-XX:AOTCacheOutput=a", "-XX:ArchiveClassesAtExit=a")))
+        .isFalse();
   }
 
   @Test
