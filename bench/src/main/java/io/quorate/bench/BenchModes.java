@@ -10,6 +10,7 @@ import io.quorate.bench.features.Selection;
 import io.quorate.bench.latency.Latency;
 import io.quorate.bench.latency.LatencyPicture;
 import io.quorate.bench.latency.LatencyReport;
+import io.quorate.bench.latency.LatencyRun;
 import io.quorate.bench.latency.Subject;
 import io.quorate.bench.overload.Overload;
 import io.quorate.bench.overload.OverloadPicture;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -131,11 +133,15 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
 
   int latency(Set<Subject> subjects) throws CommandException {
     requireRealDisk();
+    Map<String, String> peers = new TreeMap<>(Versions.of(bench));
+    peers.keySet().retainAll(Set.of(Tool.VALKEY.command(), Tool.ETCD.command()));
+    String commit = Versions.commit(bench, sources());
     LatencyReport report = Latency.measure(bench, subjects);
+    LatencyRun run = new LatencyRun(typed, date, commit, Machine.here(), peers, report);
     if (report.hasTurns()) {
       draw(LatencyPicture.of(report));
     }
-    publish("latency", Json.pretty(report), report.markdown());
+    publish("latency", Json.pretty(run), report.markdown());
     return report.failure() == null ? 0 : ExitStatus.FAILED;
   }
 

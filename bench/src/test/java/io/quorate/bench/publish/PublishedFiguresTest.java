@@ -3,6 +3,8 @@ package io.quorate.bench.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.bench.latency.LatencyPicture;
+import io.quorate.bench.latency.LatencyRun;
 import io.quorate.bench.overload.OverloadRun;
 import io.quorate.bench.results.Row;
 import io.quorate.charts.json.Json;
@@ -16,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the performance page, the README and the chart with {@code bench/published/bench.json},
- * and the page's overload with {@code overload.json}. {@code -Dquorate.figures=rewrite} rewrites
- * them instead.
+ * and two sections of the page with {@code overload.json} and {@code latency.json}. {@code
+ * -Dquorate.figures=rewrite} rewrites them instead.
  */
 final class PublishedFiguresTest {
   static final Path PAGE = Path.of("../docs/performance.md");
@@ -28,6 +30,11 @@ final class PublishedFiguresTest {
   private static final Path CHART = Path.of("published/ratios.svg");
   private static final Path OVERLOAD_RUN = Path.of("published/overload.json");
   private static final Path OVERLOAD_CHART = Path.of("published/overload.svg");
+  private static final Path LATENCY_RUN = Path.of("published/latency.json");
+  private static final Path LATENCY_CHART = Path.of("published/latency.svg");
+  private static final String LATENCY_BLOCK = "latency";
+  private static final String LATENCY_IMAGE =
+      "![Latency against the offered rate](../bench/published/latency.svg)\n\n";
 
   @Test
   void pageReadmeAndChartShowThePublishedRun() throws IOException {
@@ -46,6 +53,15 @@ final class PublishedFiguresTest {
       expected.put(OVERLOAD_CHART, overload.chart());
     } else {
       blocks.put(PublishedOverload.BLOCK, "No run has been published.\n");
+    }
+    if (Files.exists(LATENCY_RUN)) {
+      LatencyRun latency = Json.MAPPER.readValue(LATENCY_RUN.toFile(), LatencyRun.class);
+      assertThat(latency.suitsPublication()).as("%s is of a full run", LATENCY_RUN).isTrue();
+      blocks.put(LATENCY_BLOCK, LATENCY_IMAGE + latency.markdown());
+      byte[] chart = LatencyPicture.of(latency.report()).svg();
+      expected.put(LATENCY_CHART, new String(chart, StandardCharsets.UTF_8));
+    } else {
+      blocks.put(LATENCY_BLOCK, "No run has been published.\n");
     }
     expected.put(PAGE, new MarkedText(Files.readString(PAGE)).with(blocks));
     expected.put(README, new MarkedText(Files.readString(README)).with(Blocks.ofReadme(run)));
