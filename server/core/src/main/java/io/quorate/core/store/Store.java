@@ -616,24 +616,18 @@ public final class Store {
     }
     Entry held = slot.read();
     if (held.epoch() == epoch && held.version() == version) {
-      remove(slot, held);
+      for (StoreCopy copy : copies) {
+        copy.removing(key, held);
+      }
+      slots.remove(slot);
+      index.remove(slot);
+      slot.onRemoved();
+      changes.record(key);
+      expiries.replaced(slot, held, null);
+      leases.replaced(slot, held, null);
+      tombstoneList.replaced(slot, held, null);
+      count(key, held, -1);
     }
-  }
-
-  /** Removes a slot of this store, whose entry is {@code held}. */
-  void remove(Slot slot, Entry held) {
-    Key key = slot.key();
-    for (StoreCopy copy : copies) {
-      copy.removing(key, held);
-    }
-    slots.remove(slot);
-    index.remove(slot);
-    slot.onRemoved();
-    changes.record(key);
-    expiries.replaced(slot, held, null);
-    leases.replaced(slot, held, null);
-    tombstoneList.replaced(slot, held, null);
-    count(key, held, -1);
   }
 
   /**

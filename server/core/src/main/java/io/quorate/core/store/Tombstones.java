@@ -4,7 +4,6 @@ import io.quorate.core.data.Mutation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +102,7 @@ public final class Tombstones {
         next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
       store.markDropped(epoch, next.version());
-      store.remove(Objects.requireNonNull(next.slot), next);
+      store.remove(next.key(), next.epoch(), next.version());
       collected++;
     }
     return collected;
