@@ -256,6 +256,7 @@ def cache_is_ahead_of_a_restored_cluster(s: Stage) -> None:
 @scenario
 def cache_has_a_write_that_its_restarted_leader_lacks(s: Stage) -> None:
     """The copy is loaded again for a new `incarnation`: a leader without a disk may use its epoch again."""
+    s.a.status["lineage"] = []  # only a leader with a disk has one
     s.store.put("lost", "1")
     cache = s.client().cache("").opened()
     hide_deletes(s)
