@@ -34,6 +34,7 @@ final class GeneratorTest {
   void pageShowsTheMedianRoundAndOrientsEachRatio() throws IOException {
     Map<String, String> blocks = new HashMap<>(Blocks.ofPage(new PublishedRun(json)));
     blocks.put(PublishedOverload.BLOCK, "");
+    blocks.put(PublishedFiguresTest.LATENCY_BLOCK, "");
     String page = new MarkedText(Files.readString(PublishedFiguresTest.PAGE)).with(blocks);
 
     assertThat(page)

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 final class PublishedFiguresTest {
   static final Path PAGE = Path.of("../docs/performance.md");
   static final Path README = Path.of("../README.md");
+  static final String LATENCY_BLOCK = "latency";
 
   private static final Path RUN = Path.of("published/bench.json");
   private static final Path SUPPLEMENT = Path.of("published/supplement.json");
@@ -32,7 +33,6 @@ final class PublishedFiguresTest {
   private static final Path OVERLOAD_CHART = Path.of("published/overload.svg");
   private static final Path LATENCY_RUN = Path.of("published/latency.json");
   private static final Path LATENCY_CHART = Path.of("published/latency.svg");
-  private static final String LATENCY_BLOCK = "latency";
   private static final String LATENCY_IMAGE =
       "![Latency against the offered rate](../bench/published/latency.svg)\n\n";
 
