@@ -73,11 +73,13 @@ final class ReadLeaseRules implements Observer {
     LeaderRecord leader = Objects.requireNonNull(replies.ofLeader(request.sender()));
     Ledger ledger = leader.ledger;
     FollowerRecord empty = Objects.requireNonNull(leader.of(request.receiver()));
+    boolean admitsAtOnce =
+        ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos();
     if (!empty.uninitialised
-        || !chunk.last()
+        || !(admitsAtOnce || chunk.last())
         || !admitted.computeIfAbsent(ledger, first -> new HashSet<>()).add(chunk.process())
         || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
-        || (ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos())) {
+        || admitsAtOnce) {
       return;
     }
     long expiryNanos = empty.processSinceNanos + world.plan.readLeaseNanos();
