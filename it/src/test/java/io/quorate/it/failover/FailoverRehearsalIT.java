@@ -60,7 +60,8 @@ final class FailoverRehearsalIT {
     restarted.kill();
     restarted.wipe();
     restarted.start();
-    assertThat(restarted.printedSinceStart()).contains("joins without a failover rehearsal");
+    assertThat(restarted.printedSinceStart())
+        .containsOnlyOnce("joins without a failover rehearsal");
   }
 
   private void assertFailoverLoadsFewClasses(ProcessNode leader, List<ProcessNode> followers)

@@ -78,7 +78,10 @@ final class StartupRehearsal {
       EventLoop loop) {
     BiConsumer<HttpResponseStatus, String> onResponse =
         (status, body) -> {
-          if (status.equals(HttpResponseStatus.OK) && rehearsal.cancel(false)) {
+          // A future that is cancelled already reports each further cancellation as a success.
+          if (status.equals(HttpResponseStatus.OK)
+              && !rehearsal.isDone()
+              && rehearsal.cancel(false)) {
             LOG.info("the cluster is running, so this node joins without a failover rehearsal");
           }
         };
