@@ -25,10 +25,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledOnOs(OS.LINUX) // reads the names of threads from /proc
 @Isolated("on a busy machine, the rehearsal outlasts its limit")
 final class FailoverRehearsalIT {
-  /** Undoes the options of other tests, which skip the rehearsal and may preload classes. */
-  private static final String PLAIN_JVM =
-      "-Xmx256m -XX:TieredStopAtLevel=4 -XX:+IgnoreUnrecognizedVMOptions -XX:AOTMode=off";
-
   @RegisterExtension private final Nodes nodes = new Nodes();
   @TempDir private Path classLogs = Path.of("");
 
@@ -39,8 +35,9 @@ final class FailoverRehearsalIT {
         nodes.processes(
             ClusterPlan.withDisks(2)
                 .withElections()
+                .withHeap(256)
                 .everywhere("LEASE_MS", "2500")
-                .everywhere("_JAVA_OPTIONS", jvmOptions()));
+                .everywhere(ProcessNode.OWN_JVM_OPTIONS, jvmOptions()));
     Eventually.asserted(
         () ->
             assertThat(cluster.leader().client().put("real", "value", "w=all").status())
@@ -94,7 +91,7 @@ final class FailoverRehearsalIT {
   }
 
   private String jvmOptions() {
-    return PLAIN_JVM + " -Xlog:class+load:file=" + classLogs.resolve("%p");
+    return "-Xlog:class+load:file=" + classLogs.resolve("%p");
   }
 
   /** Only the real node has a log context, which it installs just before it joins its cluster. */

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** A {@link NodeProcess} of the packaged jar, with the settings and faults of tests. */
 public final class ProcessNode implements NodeHandle {
 
+  /** A node that has this variable gets its options instead of those for a fast start. */
+  public static final String OWN_JVM_OPTIONS = "JDK_JAVA_OPTIONS";
+
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(20);
 
   private final String name;
@@ -105,7 +108,9 @@ public final class ProcessNode implements NodeHandle {
       settings.putIfAbsent("DATA_DIR", ""); // the last release would take "none" for a folder
     }
     List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx" + heapMegabytes + "m"));
-    command.addAll(ClassCache.options(jar));
+    if (!variables.containsKey(OWN_JVM_OPTIONS)) {
+      command.addAll(ClassCache.options(jar));
+    }
     command.addAll(List.of("-jar", jar.toString()));
     Unchecked.run(() -> Files.createDirectories(log.toAbsolutePath().getParent()));
     try {
