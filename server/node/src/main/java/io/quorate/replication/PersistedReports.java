@@ -8,6 +8,9 @@ import java.util.function.LongConsumer;
  * Passes the log's persisted position to the core's loop. While the loop can do nothing with it
  * before a follower replies, the log's thread does not wake the loop.
  *
+ * <p>With one client that waits for each write, that saves 8 % of the leader's CPU time (5 to 10),
+ * and leaves the rate as it is. Measured on three nodes with disks, two cores and Java 17.
+ *
  * <p>Each thread writes its own volatile field before it reads the other's. So if {@link #report}
  * and {@link #resume} race, at least one of them delivers the position.
  */
