@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StoreGrowth {
 
-  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A log that grows more slowly than this leaves time for snapshots. */
   private static final long LOAD_BYTES_PER_SECOND = 1 << 20;
