@@ -154,11 +154,15 @@ public final class WriteQueue {
 
   /** Proposes the writes whose turn has come. Call this at the end of each step. */
   public void advance(long nowNanos) {
+    serveQueued(nowNanos);
+    continueExpiry(nowNanos);
+    dispatcher.sendHeldWrites();
+  }
+
+  private void serveQueued(long nowNanos) {
     if (!queued.isEmpty()) {
       dispatcher.drain(nowNanos);
     }
-    continueExpiry(nowNanos);
-    dispatcher.sendHeldWrites();
   }
 
   /** Between ticks, expired values get only the capacity that no client's write waits for. */
@@ -170,6 +174,7 @@ public final class WriteQueue {
         && flow.isEmpty()
         && !dispatcher.isLogBusy()) {
       leader.writes().expirer().deleteMoreDue(nowNanos);
+      serveQueued(nowNanos); // a write may have waited for one of these keys to be absent
     }
   }
 
