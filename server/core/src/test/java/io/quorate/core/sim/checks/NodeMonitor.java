@@ -95,7 +95,9 @@ public final class NodeMonitor {
   /** Starts monitoring a new process that has recovered this incarnation's data. */
   public void begin(NodeState recovered) {
     state = recovered;
-    missedThrough = recovered.lastVersion();
+    // A transfer that resumes still has the chunks that the earlier process has received.
+    long received = recovered.incoming().isInProgress() ? missedThrough : 0;
+    missedThrough = Math.max(received, recovered.lastVersion());
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());

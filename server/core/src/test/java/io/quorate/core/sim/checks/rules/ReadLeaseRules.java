@@ -63,7 +63,7 @@ final class ReadLeaseRules implements Observer {
    * A node that has lost its data may have voted for a successor. That vote has expired, and the
    * successor has failed, if enough others follow the leader a read lease after the node's return.
    * A forced leader may lack those others, but only until it serves. The node enters the epoch with
-   * the last chunk.
+   * the last chunk, so the leader must have had that evidence at some point of the transfer.
    */
   @Override
   public void onRequestSent(PeerRequest request) {
@@ -73,19 +73,18 @@ final class ReadLeaseRules implements Observer {
     LeaderRecord leader = Objects.requireNonNull(replies.ofLeader(request.sender()));
     Ledger ledger = leader.ledger;
     FollowerRecord empty = Objects.requireNonNull(leader.of(request.receiver()));
-    boolean admitsAtOnce =
-        ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos();
-    if (!empty.uninitialised
-        || !(admitsAtOnce || chunk.last())
-        || !admitted.computeIfAbsent(ledger, first -> new HashSet<>()).add(chunk.process())
-        || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
-        || admitsAtOnce) {
+    Set<ProcessIdentity> processes = admitted.computeIfAbsent(ledger, first -> new HashSet<>());
+    if (!empty.uninitialised || processes.contains(chunk.process())) {
       return;
     }
     long expiryNanos = empty.processSinceNanos + world.plan.readLeaseNanos();
     int following =
         leader.countVoters(voter -> voter != empty && voter.followedNanos >= expiryNanos);
-    if (following < leader.blockingQuorum(leader.minimum())) {
+    if (following >= leader.blockingQuorum(leader.minimum())
+        || isFounder(request.receiver().monitorOf(chunk.process()), ledger)
+        || (ledger.ballot.isForced() && ledger.servingSinceNanos >= world.timeline.nowNanos())) {
+      processes.add(chunk.process());
+    } else if (chunk.last()) {
       throw new InvariantViolation(
           Invariant.REFILLED_AFTER_ITS_VOTES,
           ledger.leadership
