@@ -53,6 +53,12 @@ final class RareMutantsTest {
               "|| kind == Kind.LEASE_CONFLICT",
               ""),
           Mutant.of(
+              "a follower takes over although it reaches too few itself",
+              "no-takeover-with-too-few-nodes.txt",
+              "PreVote.java",
+              "&& (!isTakeover() || electorate.canTakeOver())",
+              ""),
+          Mutant.of(
               "a leader serves before its policy is committed",
               "uncommitted-minimum.txt",
               "Leader.java",

@@ -131,12 +131,6 @@ final class AvailabilityMutants {
             "shortOfQuorum && !inContact ?",
             "nowNanos < 0 ?"),
         Mutant.of(
-            "a follower takes over although it reaches too few itself",
-            Invariant.LEADER_STABILITY,
-            "PreVote.java",
-            "&& (!isTakeover() || electorate.canTakeOver())",
-            ""),
-        Mutant.of(
             "a membership change does not check that it can win",
             Invariant.LEADER_STABILITY,
             "MembershipChange.java",
