@@ -59,7 +59,8 @@ public final class SnapshotTrigger {
   }
 
   private long uncountedBytes() {
-    return growth.uncountedBytes(state.store().encodedBytes());
+    long grownBytes = growth.uncountedBytes(state.store().encodedBytes());
+    return Math.min(grownBytes, log.scheduler().maxPostponementBytes());
   }
 
   private boolean isDueInTurn() {

@@ -55,7 +55,7 @@ final class SnapshotTriggerTest {
 
   @Test
   void growingStoreGetsItsSnapshotWhenTheLoadHasEnded() {
-    write(3 * INTERVAL_MIB, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
+    write(5 * INTERVAL_MIB / 2, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
     assertThat(snapshotVersion()).isZero();
 
     for (int tick = 0; tick < 300; tick++) {
@@ -63,6 +63,15 @@ final class SnapshotTriggerTest {
     }
 
     assertThat(snapshotVersion()).isEqualTo(version);
+  }
+
+  @Test
+  void snapshotIsNotPostponedBeyondTheLogLimitOfAnEmptyStore() {
+    long limitWrites = 3L * INTERVAL_MIB * WRITES_PER_MIB;
+
+    write(5 * INTERVAL_MIB, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
+
+    assertThat(snapshotVersion()).isBetween(limitWrites - WRITES_PER_MIB, limitWrites);
   }
 
   @Test

@@ -76,6 +76,14 @@ public final class SnapshotScheduler {
     return position + snapshotBytes + 2 * Math.max(intervalBytes(), dataBytes);
   }
 
+  /**
+   * How far a snapshot may be postponed: to the log's limit for an empty store. A few deletes can
+   * empty the store at any moment, and the bound on disk use then falls with it.
+   */
+  public synchronized long maxPostponementBytes() {
+    return limitPosition(0) - position - intervalBytes();
+  }
+
   /** Whether the last snapshot that has ended was aborted. */
   public synchronized boolean wasAborted() {
     return aborted;
