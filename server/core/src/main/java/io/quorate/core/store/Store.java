@@ -481,6 +481,10 @@ public final class Store {
     for (Mutation mutation : write) {
       Slot slot = slots.get(mutation.key());
       Entry held = entryIn(slot);
+      if (held instanceof Entry.Placeholder repeated) {
+        // Only a malformed batch repeats a key. The indexes list the entry, not its placeholder.
+        held = repeated.at(generation + 1);
+      }
       if (held == null || held.isOlderThan(mutation)) {
         newer.add(mutation);
         staged.add(stage(mutation.key(), slot, held, entryOf(mutation)));

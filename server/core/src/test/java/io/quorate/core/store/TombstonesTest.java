@@ -4,6 +4,7 @@ import static io.quorate.core.Writes.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TombstonesTest {
@@ -40,6 +41,15 @@ final class TombstonesTest {
     assertThat(tombstones.oldest()).isNull();
     assertThat(collectThrough(10, EPOCH)).isZero();
     assertThat(store.keys()).isOne();
+  }
+
+  @Test
+  void batchThatRepeatsAKeyLeavesOnlyTheLastTombstone() {
+    store.applyBatch(List.of(mutation("a", null, EPOCH, 3), mutation("a", null, EPOCH, 4)));
+    delete("b", 5);
+    assertThat(tombstones.size()).isEqualTo(2);
+    assertThat(collectThrough(5, EPOCH)).isEqualTo(2);
+    assertThat(store.tombstones()).isZero();
   }
 
   @Test
