@@ -7,6 +7,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Reply;
@@ -65,6 +66,12 @@ public final class NodeMonitor {
    */
   long missedThrough;
 
+  /**
+   * Per transfer: the newest version in the chunks that were delivered. A transfer that the sender
+   * continues after this node's restart still includes the earlier chunks.
+   */
+  private final Map<SnapshotHead, Long> deliveredThrough = new HashMap<>();
+
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
   /** The votes that this incarnation has cast, by candidate. */
@@ -95,9 +102,7 @@ public final class NodeMonitor {
   /** Starts monitoring a new process that has recovered this incarnation's data. */
   public void begin(NodeState recovered) {
     state = recovered;
-    // A transfer that resumes still has the chunks that the earlier process has received.
-    long received = recovered.incoming().isInProgress() ? missedThrough : 0;
-    missedThrough = Math.max(received, recovered.lastVersion());
+    missedThrough = recovered.lastVersion();
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
@@ -158,8 +163,10 @@ public final class NodeMonitor {
 
   /** Records a chunk that has no single writes. */
   void onKeysReceived(SnapshotChunk chunk) {
-    missedThrough = Math.max(missedThrough, chunk.head().version());
-    chunk.mutations().forEach(entry -> missedThrough = Math.max(missedThrough, entry.version()));
+    SnapshotHead head = chunk.head();
+    long newest =
+        chunk.mutations().stream().mapToLong(Mutation::version).reduce(head.version(), Math::max);
+    missedThrough = Math.max(missedThrough, deliveredThrough.merge(head, newest, Math::max));
   }
 
   /** Runs after each step of the node. */
