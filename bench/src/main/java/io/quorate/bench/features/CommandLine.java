@@ -22,11 +22,16 @@ record CommandLine(Bench bench, Path launcher, Endpoint endpoint, Path output) {
 
   private static final String EXPECT_STATUS_1 = "\"$@\"; [ $? = 1 ]";
 
-  /** The launcher builds a command's jar at its first use, which must not be timed. */
+  /**
+   * The launcher builds a command's jar at its first use, and the class cache in the second command
+   * that uses a cluster. Neither must be timed.
+   */
   void build() throws CommandException {
     for (String name : List.of("get", "backup")) {
       bench.run("quorate", command(NO_INPUT, List.of(name, "--help")), BUILD_TIMEOUT);
     }
+    run("list", "--count");
+    run("list", "--count");
   }
 
   /** Runs a command that uses the cluster. */

@@ -2,7 +2,7 @@ package io.quorate.bench.features;
 
 import org.jspecify.annotations.Nullable;
 
-/** The fastest runs of one feature through one interface, at both sizes. */
+/** The fastest turns of one feature through one interface, at both sizes. */
 final class FeatureRow {
 
   /** Ten times the input may take this many times as long, which allows for noise and caches. */

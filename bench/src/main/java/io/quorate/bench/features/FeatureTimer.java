@@ -1,8 +1,10 @@
 package io.quorate.bench.features;
 
 import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Samples;
 import io.quorate.command.CommandException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,10 +48,13 @@ record FeatureTimer(Bench bench, Fixture fixture, Variant variant, Map<Interface
   private void runTurn(FeatureRow row, Size size) {
     Driver driver = Objects.requireNonNull(drivers.get(row.via));
     long endNanos = System.nanoTime() + TURN.toNanos();
+    List<Double> runMillis = new ArrayList<>();
     try {
       do {
-        row.add(size, fixture.time(driver, row.feature, size));
+        runMillis.add(fixture.time(driver, row.feature, size));
       } while (System.nanoTime() < endNanos);
+      // The fastest of many short runs would avoid noise that no long run can avoid.
+      row.add(size, new Samples(runMillis).median());
     } catch (CommandException failed) {
       row.fail(String.valueOf(failed.getMessage()));
     }
