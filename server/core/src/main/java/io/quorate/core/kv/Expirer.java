@@ -41,12 +41,6 @@ public final class Expirer {
    */
   private static final int MAX_PENDING = 1_000;
 
-  /**
-   * Between ticks, that limit is divided by this while clients write. A backlog then keeps the
-   * nodes busy without a pause, so every write of a client queues behind some deletes.
-   */
-  private static final int DIVISOR_BESIDE_CLIENTS = 4;
-
   /** A follower that the deletes' quorum does not need may lack this many times their limit. */
   private static final int LAG_FACTOR = 3;
 
@@ -110,7 +104,7 @@ public final class Expirer {
    */
   public void deleteDue(long nowNanos) {
     deleteOrphans(nowNanos);
-    deleteScheduled(maxPending(), nowNanos);
+    deleteScheduled(nowNanos);
   }
 
   /** A client's write has been appended. */
@@ -124,39 +118,40 @@ public final class Expirer {
   }
 
   /**
-   * Continues a backlog between ticks, once most of the earlier deletes are confirmed. No follower
-   * may be far behind, or deletes with a small quorum would fill a slow link.
+   * Continues a backlog between ticks, once most of the earlier deletes are confirmed. That keeps
+   * the nodes busy without a pause, so it stops while clients write: each of their writes would
+   * queue behind deletes. No follower may be far behind, or deletes with a small quorum would fill
+   * a slow link.
    */
   public void deleteMoreDue(long nowNanos) {
-    int divisor = nowNanos < clientsActiveUntilNanos ? DIVISOR_BESIDE_CLIENTS : 1;
-    int limit = Math.max(1, maxPending() / divisor);
-    if (deletes.pendingKeys() <= limit / 2
-        && deletes.areFollowersWithin(LAG_FACTOR * limit, nowNanos)) {
-      deleteScheduled(limit, nowNanos);
+    if (nowNanos >= clientsActiveUntilNanos
+        && deletes.pendingKeys() <= maxPending() / 2
+        && deletes.areFollowersWithin(LAG_FACTOR * maxPending(), nowNanos)) {
+      deleteScheduled(nowNanos);
     }
   }
 
-  private void deleteScheduled(int limit, long nowNanos) {
-    int maxKeys = Math.max(0, limit - deletes.pendingKeys());
+  private void deleteScheduled(long nowNanos) {
+    int maxKeys = Math.max(0, maxPending() - deletes.pendingKeys());
     for (Key key : store.expiries().due(clock.millis(nowNanos), maxKeys)) {
-      if (deletes.pendingKeys() < limit) {
+      if (deletes.pendingKeys() < maxPending()) {
         deleteIfExpired(key, nowNanos);
       }
     }
-    deleteDueWithGrace(limit, nowNanos);
-    stoppedAtLimit = deletes.pendingKeys() >= limit;
+    deleteDueWithGrace(nowNanos);
+    stoppedAtLimit = deletes.pendingKeys() >= maxPending();
   }
 
   /** Reschedules each value that an outage has extended, so that later calls do not visit it. */
-  private void deleteDueWithGrace(int limit, long nowNanos) {
+  private void deleteDueWithGrace(long nowNanos) {
     OutageHistory outages = store.outages();
     long timeMillis = clock.millis(nowNanos);
-    int maxKeys = Math.max(0, limit - deletes.pendingKeys());
+    int maxKeys = Math.max(0, maxPending() - deletes.pendingKeys());
     for (Key key : store.expiries().dueWithGrace(outages.writableMillis(), maxKeys)) {
       Entry value = store.newest(key);
       if (value != null && !outages.hasExpired(value, timeMillis)) {
         store.postponeExpiry(key, outages.expiryMillis(value, timeMillis));
-      } else if (deletes.pendingKeys() < limit) {
+      } else if (deletes.pendingKeys() < maxPending()) {
         deleteIfExpired(key, nowNanos);
       }
     }

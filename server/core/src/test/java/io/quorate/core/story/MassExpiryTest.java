@@ -61,13 +61,15 @@ final class MassExpiryTest extends StoryFixture {
   }
 
   @Test
-  void fewerDeletesArePendingWhileClientsWrite() throws ReflectiveOperationException {
+  void deletesWaitForTheNextTickWhileClientsWrite() throws ReflectiveOperationException {
     expireAfter(100);
     long atTick = deletes();
 
-    roundTrips(1, "n1 n2");
+    roundTrips(50, "n1 n2");
+    assertThat(deletes()).isEqualTo(atTick);
 
-    assertThat(deletes() - atTick).isBetween(1L, atTick / 4);
+    execute("tick 20 ms");
+    assertThat(deletes()).isGreaterThan(atTick);
   }
 
   @Test

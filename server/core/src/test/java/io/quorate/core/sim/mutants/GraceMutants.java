@@ -57,7 +57,7 @@ final class GraceMutants {
             "grace never ends for a key that nobody reads",
             Invariant.CONVERGENCE,
             "Expirer.java",
-            "deleteDueWithGrace(limit, nowNanos);",
+            "deleteDueWithGrace(nowNanos);",
             ""),
         Mutant.of(
             "grace is lost in a snapshot",
