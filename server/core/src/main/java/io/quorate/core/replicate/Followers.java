@@ -404,8 +404,10 @@ public final class Followers implements FollowersHandle {
     get(follower).health.meter().onTransferProgress();
   }
 
+  /** A follower that is not admitted may get chunks, but can acknowledge no write. */
   boolean isConnected(FollowerProgress follower, long nowNanos) {
     return follower.state != FollowerState.PROBING
+        && follower.admitted
         && !follower.heartbeats.isSilent(nowNanos, linkTimeoutNanos);
   }
 

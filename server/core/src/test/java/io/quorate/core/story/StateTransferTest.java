@@ -2,6 +2,7 @@ package io.quorate.core.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -114,6 +115,22 @@ final class StateTransferTest {
     execute("put late=1 w=1 at n0", "run 2000 ms");
     assertThat(node("n2").state().isUninitialised()).isFalse();
     assertThat(holds("n2", "late")).isTrue();
+  }
+
+  @Test
+  void wipedNodeIsNotConnectedUntilItIsAdmitted() throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    exceedHistory();
+
+    execute("wipe n2", "restart n2", "run 300 ms");
+    assertThat(isConnected(1)).isFalse();
+
+    execute("run 2000 ms");
+    assertThat(isConnected(1)).isTrue();
+  }
+
+  private boolean isConnected(int follower) {
+    return Cores.leaderOf(node("n0")).followers().isConnected(follower, story.nowNanos());
   }
 
   @Test
