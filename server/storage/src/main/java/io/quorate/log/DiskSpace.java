@@ -92,13 +92,23 @@ public final class DiskSpace {
    */
   public long checkShortfall(long storeBytes) {
     Sample disk = sample;
-    long segmentBytes = settings.segmentBytes();
-    long peakBytes = peakBytes(settings, storeBytes);
-    // However large the log already is, only a snapshot can free its space.
-    long neededBytes = Math.max(peakBytes - disk.usedBytes(), storeBytes + segmentBytes);
+    long neededBytes = neededBytes(disk, storeBytes);
     // The spare segment and the store vary in size. Neither may end the warning.
-    long clearingBytes = neededBytes + segmentBytes + peakBytes / 10;
+    long clearingBytes =
+        neededBytes + settings.segmentBytes() + peakBytes(settings, storeBytes) / 10;
     nearlyFull = disk.freeBytes() < (nearlyFull ? clearingBytes : neededBytes);
     return nearlyFull ? clearingBytes - disk.freeBytes() : 0;
+  }
+
+  /** Whether the last measurement has too little space for a store of this size. Any thread. */
+  boolean isNearlyFull(long storeBytes) {
+    Sample disk = sample;
+    return disk.freeBytes() < neededBytes(disk, storeBytes);
+  }
+
+  private long neededBytes(Sample disk, long storeBytes) {
+    // However large the log already is, only a snapshot can free its space.
+    return Math.max(
+        peakBytes(settings, storeBytes) - disk.usedBytes(), storeBytes + settings.segmentBytes());
   }
 }

@@ -16,16 +16,22 @@ import java.util.function.BiConsumer;
  */
 public final class SnapshotTrigger {
 
+  /** A log that grows more slowly than this leaves time for snapshots. */
+  private static final long LOAD_BYTES_PER_SECOND = 1 << 20;
+
   private final Log log;
   private final NodeState state;
   private final BiConsumer<StateHead, Store> begin;
   private final StoreGrowth growth;
 
-  private SnapshotTrigger(Log log, NodeState state, BiConsumer<StateHead, Store> begin) {
+  private SnapshotTrigger(
+      Log log, NodeState state, BiConsumer<StateHead, Store> begin, long loadBytesPerSecond) {
     this.log = log;
     this.state = state;
     this.begin = begin;
-    this.growth = new StoreGrowth(state.store().encodedBytes(), log.position(), log.nanoTime());
+    this.growth =
+        new StoreGrowth(
+            loadBytesPerSecond, state.store().encodedBytes(), log.position(), log.nanoTime());
   }
 
   /**
@@ -35,7 +41,12 @@ public final class SnapshotTrigger {
    */
   public static SnapshotTrigger attach(
       Log log, NodeState state, BiConsumer<StateHead, Store> begin) {
-    var trigger = new SnapshotTrigger(log, state, begin);
+    return attach(log, state, begin, LOAD_BYTES_PER_SECOND);
+  }
+
+  static SnapshotTrigger attach(
+      Log log, NodeState state, BiConsumer<StateHead, Store> begin, long loadBytesPerSecond) {
+    var trigger = new SnapshotTrigger(log, state, begin, loadBytesPerSecond);
     state.incoming().setBeginListener(trigger::beforeTransfer);
     return trigger;
   }
@@ -59,15 +70,19 @@ public final class SnapshotTrigger {
   }
 
   private long uncountedBytes() {
+    if (log.space().isNearlyFull(state.store().sizeBytes())) {
+      return 0; // a later snapshot is larger, and might not fit beside the log
+    }
     long grownBytes = growth.uncountedBytes(state.store().encodedBytes());
     return Math.min(grownBytes, log.scheduler().maxPostponementBytes());
   }
 
   private boolean isDueInTurn() {
     SnapshotTurn turn = SnapshotTurn.of(state.membership());
-    long position = log.position() - uncountedBytes();
     return !log.isLost()
-        && log.scheduler().isDueInTurn(turn, position, state.lastVersion(), log.nanoTime());
+        && log.scheduler()
+            .isDueInTurn(
+                turn, log.position(), uncountedBytes(), state.lastVersion(), log.nanoTime());
   }
 
   private void beforeTransfer() {
@@ -75,7 +90,8 @@ public final class SnapshotTrigger {
         state.incoming().wasInterrupted()
             && !log.isLost()
             && log.scheduler().isDueAfterInterruption(log.position(), dataBytes(), log.nanoTime());
-    if (dueEarly || log.snapshotDue(uncountedBytes())) {
+    // A postponed snapshot would leave the transfer too little of the log's limit.
+    if (dueEarly || log.snapshotDue(/* uncountedBytes= */ 0)) {
       beginSnapshot();
     }
   }

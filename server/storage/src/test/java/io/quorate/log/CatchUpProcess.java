@@ -49,7 +49,12 @@ final class CatchUpProcess implements Log.Listener {
     log = new Log(directory, settings, nanoTime, this);
     log.replay(state.replay(), new ReadProgress());
     state.attach(log);
-    trigger = release == Release.CURRENT ? SnapshotTrigger.attach(log, state, this::begin) : null;
+    // Scaled to the settings, so that the small logs of the simulation are under load, too.
+    long loadBytesPerSecond = settings.snapshotBytes() / 8;
+    trigger =
+        release == Release.CURRENT
+            ? SnapshotTrigger.attach(log, state, this::begin, loadBytesPerSecond)
+            : null;
   }
 
   private void begin(StateHead head, Store store) {

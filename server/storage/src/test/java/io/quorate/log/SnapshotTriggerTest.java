@@ -75,6 +75,16 @@ final class SnapshotTriggerTest {
   }
 
   @Test
+  void nearlyFullDiskPostponesNothing() {
+    storage.setCapacityBytes(5L * INTERVAL_MIB * MIB / 2);
+    node.log.space().measure();
+
+    write(INTERVAL_MIB + 1, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
+
+    assertThat(snapshotVersion()).isPositive();
+  }
+
+  @Test
   void overwritesCountDuringTheLoad() {
     write(2 * INTERVAL_MIB, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
     write(INTERVAL_MIB - 1, FAST_MILLIS_PER_WRITE, each -> each % 100 + 1);

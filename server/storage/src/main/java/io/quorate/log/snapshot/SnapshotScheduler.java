@@ -40,19 +40,23 @@ public final class SnapshotScheduler {
   /**
    * Whether a snapshot is due early, because this node has no further turn before {@link #isDue}.
    * The logs of a cluster grow alike, so all nodes would otherwise be slow at the same time.
+   *
+   * @param uncountedBytes moves the deadline, and leaves the length of the turns as it is
    */
   public synchronized boolean isDueInTurn(
-      SnapshotTurn turn, long logPosition, long lastVersion, long nowNanos) {
+      SnapshotTurn turn, long logPosition, long uncountedBytes, long lastVersion, long nowNanos) {
     long grownBytes = logPosition - position;
-    long dueBytes = bytes == 0 ? turn.firstInterval(snapshotBytes) : intervalBytes();
-    if (!mayBegin(nowNanos) || grownBytes <= dueBytes - dueBytes / MIN_ROUNDS_PER_INTERVAL) {
+    long countedBytes = bytes == 0 ? turn.firstInterval(snapshotBytes) : intervalBytes();
+    long roundBytes = countedBytes / MIN_ROUNDS_PER_INTERVAL;
+    long dueBytes = countedBytes + uncountedBytes;
+    if (!mayBegin(nowNanos) || grownBytes <= dueBytes - roundBytes) {
       return false;
     }
     // An estimate, which assumes that the writes keep their average size.
-    long dueVersions = (long) ((double) (lastVersion - version) * dueBytes / grownBytes);
+    double versionsPerByte = (double) (lastVersion - version) / grownBytes;
+    long deadline = version + Math.round(versionsPerByte * dueBytes);
     return grownBytes > dueBytes
-        || turn.isLastBefore(
-            version + dueVersions, lastVersion, dueVersions / MIN_ROUNDS_PER_INTERVAL);
+        || turn.isLastBefore(deadline, lastVersion, Math.round(versionsPerByte * roundBytes));
   }
 
   /**

@@ -14,8 +14,8 @@ public final class StoreGrowth {
 
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A log that grows more slowly than this leaves time for snapshots. */
-  private static final long LOAD_BYTES_PER_SECOND = 1 << 20;
+  /** A log that grows at least this fast is under load. */
+  private final long loadBytesPerSecond;
 
   /** The size of the store when the last snapshot began, or when the node started. */
   private long earlierStoreBytes;
@@ -24,7 +24,8 @@ public final class StoreGrowth {
   private long periodStartPosition;
   private boolean underLoad;
 
-  public StoreGrowth(long storeBytes, long logPosition, long nowNanos) {
+  public StoreGrowth(long loadBytesPerSecond, long storeBytes, long logPosition, long nowNanos) {
+    this.loadBytesPerSecond = loadBytesPerSecond;
     earlierStoreBytes = storeBytes;
     periodStartPosition = logPosition;
     periodStartNanos = nowNanos;
@@ -34,7 +35,7 @@ public final class StoreGrowth {
   public void tick(long logPosition, long nowNanos) {
     long elapsedNanos = nowNanos - periodStartNanos;
     if (elapsedNanos >= PERIOD_NANOS) {
-      long loadBytes = LOAD_BYTES_PER_SECOND * TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
+      long loadBytes = loadBytesPerSecond * TimeUnit.NANOSECONDS.toSeconds(elapsedNanos);
       underLoad = logPosition - periodStartPosition >= loadBytes;
       periodStartPosition = logPosition;
       periodStartNanos = nowNanos;

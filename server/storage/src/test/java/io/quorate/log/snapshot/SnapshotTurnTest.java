@@ -25,6 +25,7 @@ final class SnapshotTurnTest {
   private static final StateHead EMPTY = new NodeState(0).head();
 
   private LongUnaryOperator storeBytes = version -> 1_000;
+  private long uncountedBytes;
 
   private final class Node {
     final SnapshotScheduler scheduler = new SnapshotScheduler(INTERVAL_BYTES);
@@ -43,7 +44,7 @@ final class SnapshotTurnTest {
       while (version < end) {
         version += TICK_VERSIONS;
         position += TICK_VERSIONS * writeBytes;
-        if (scheduler.isDueInTurn(turn, position, version, 0)) {
+        if (scheduler.isDueInTurn(turn, position, uncountedBytes, version, 0)) {
           snapshots.add(version);
           scheduler.completed(summary());
         }
@@ -134,6 +135,16 @@ final class SnapshotTurnTest {
     assertTakeTurns(nodes);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 6, 7})
+  void postponedSnapshotsStillTakeTurns(int voters) {
+    uncountedBytes = 2 * INTERVAL_BYTES;
+    List<Node> nodes = cluster(voters);
+    nodes.forEach(node -> node.scheduler.completed(node.summary()));
+
+    assertTakeTurns(nodes);
+  }
+
   @Test
   void turnsResumeAfterATransferAndAMembershipChange() {
     List<Node> nodes = cluster(6).subList(0, 5);
@@ -151,11 +162,11 @@ final class SnapshotTurnTest {
   void logThatGrowsWithoutVersionsIsDueButRespectsTheRetryDelay() {
     var scheduler = new SnapshotScheduler(INTERVAL_BYTES);
     var turn = new SnapshotTurn(0, 3);
-    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES, 0, 0)).isFalse();
-    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES + 1, 0, 0)).isTrue();
+    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES, 0, 0, 0)).isFalse();
+    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES + 1, 0, 0, 0)).isTrue();
 
     scheduler.aborted(0);
-    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES + 1, 0, 0)).isFalse();
+    assertThat(scheduler.isDueInTurn(turn, INTERVAL_BYTES + 1, 0, 0, 0)).isFalse();
   }
 
   @Test
