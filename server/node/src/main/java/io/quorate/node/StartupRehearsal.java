@@ -51,11 +51,17 @@ final class StartupRehearsal {
     if (appliesTo(config)
         && Fatal.ownsProcess()
         && FailoverRehearsal.suitsThisJvm()
-        && !namesClassCache(jvmOptions())) {
+        && !usesClassCache()) {
       CompletableFuture<Void> rehearsal = FailoverRehearsal.start(config);
       loop.execute(() -> cancelIfAPeerIsReady(rehearsal, config, connections, loop));
       await(rehearsal, MAX_WAIT);
     }
+  }
+
+  /** The JVM ignores a cache that does not fit its options, such as a heap above 32 GB. */
+  private static boolean usesClassCache() {
+    return namesClassCache(jvmOptions())
+        && System.getProperty("java.vm.info", "").contains("sharing");
   }
 
   private static List<String> jvmOptions() {
