@@ -58,10 +58,10 @@ final class StartupRehearsal {
     }
   }
 
-  /** The JVM ignores a cache that does not fit its options, such as a heap above 32 GB. */
+  /** A cache needs compressed pointers, so the JVM ignores it with ZGC or a heap above 32 GB. */
   private static boolean usesClassCache() {
     return namesClassCache(jvmOptions())
-        && System.getProperty("java.vm.info", "").contains("sharing");
+        && System.getProperty("java.vm.compressedOopsMode") != null;
   }
 
   private static List<String> jvmOptions() {
