@@ -269,6 +269,11 @@ public final class FollowerProgress implements LagDetector.Position {
     return state == FollowerState.PROBING;
   }
 
+  /** False without a working link, and for an empty node that gets chunks before it is admitted. */
+  boolean canAcknowledge() {
+    return !isProbing() && admitted;
+  }
+
   public boolean isSentSnapshot() {
     return snapshot != null;
   }
@@ -278,7 +283,7 @@ public final class FollowerProgress implements LagDetector.Position {
   }
 
   public FollowerHealth.Verdict verdict() {
-    return health.verdict(isProbing(), entered);
+    return health.verdict(!canAcknowledge(), entered);
   }
 
   /** See {@link Followers#isNeededBySnapshot}. */

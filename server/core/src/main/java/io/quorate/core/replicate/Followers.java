@@ -389,7 +389,7 @@ public final class Followers implements FollowersHandle {
   public boolean isQuorumInDoubt(int quorum, long nowNanos) {
     int connected = connected(nowNanos);
     return connected < Math.min(quorum, size())
-        && connected < count(follower -> follower.state != FollowerState.PROBING);
+        && connected < count(FollowerProgress::canAcknowledge);
   }
 
   /** The leader has not run for this long, which is no reason to disconnect a follower. */
@@ -404,11 +404,8 @@ public final class Followers implements FollowersHandle {
     get(follower).health.meter().onTransferProgress();
   }
 
-  /** A follower that is not admitted may get chunks, but can acknowledge no write. */
   boolean isConnected(FollowerProgress follower, long nowNanos) {
-    return follower.state != FollowerState.PROBING
-        && follower.admitted
-        && !follower.heartbeats.isSilent(nowNanos, linkTimeoutNanos);
+    return follower.canAcknowledge() && !follower.heartbeats.isSilent(nowNanos, linkTimeoutNanos);
   }
 
   public ServingState awaitingMembership() {

@@ -10,6 +10,7 @@ import io.quorate.core.feed.FeedBatch;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Entry;
+import io.quorate.core.view.FollowerView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,19 @@ final class StateTransferTest {
 
     execute("run 2000 ms");
     assertThat(isConnected(1)).isTrue();
+  }
+
+  @Test
+  void noWriteWaitsForAWipedNodeThatCannotBeAdmitted() throws ReflectiveOperationException {
+    execute("start n0 n1 n2");
+    exceedHistory();
+
+    execute("wipe n2", "restart n2", "run 300 ms", "crash n1", "run 1500 ms");
+
+    var followers = Cores.leaderOf(node("n0")).followers();
+    assertThat(node("n2").state().store().keys()).isPositive();
+    assertThat(followers.isQuorumInDoubt(1, story.nowNanos())).isFalse();
+    assertThat(followers.views(story.nowNanos())).noneMatch(FollowerView::progressing);
   }
 
   private boolean isConnected(int follower) {
