@@ -58,7 +58,9 @@ final class StartupRehearsal {
     }
   }
 
-  /** A cache needs compressed pointers, so the JVM ignores it with ZGC or a heap above 32 GB. */
+  /**
+   * The launcher's cache has compressed pointers, so it is unused with ZGC or a heap above 32 GB.
+   */
   private static boolean usesClassCache() {
     return namesClassCache(jvmOptions())
         && System.getProperty("java.vm.compressedOopsMode") != null;
