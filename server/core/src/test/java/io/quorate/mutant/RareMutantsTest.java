@@ -41,6 +41,12 @@ final class RareMutantsTest {
   private static final List<Mutant> MUTANTS =
       List.of(
           Mutant.of(
+              "a waiter is not served after an expiry between ticks",
+              "story.MassExpiryTest#waitingWriteIsServedInTheStepThatDeletesItsKey",
+              "WriteQueue.java",
+              "deleteMoreDue(nowNanos); serveQueued(nowNanos);",
+              "deleteMoreDue(nowNanos);"),
+          Mutant.of(
               "a lease conflict rests on a pending attachment",
               "pending-attachment.txt",
               "Leases.java",

@@ -12,12 +12,6 @@ final class WaitMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "a waiter is not served after an expiry between ticks",
-            Invariant.WAIT_ORDER,
-            "WriteQueue.java",
-            "deleteMoreDue(nowNanos); serveQueued(nowNanos);",
-            "deleteMoreDue(nowNanos);"),
-        Mutant.of(
             "the last waiter goes first",
             Invariant.WAIT_ORDER,
             "QueuedWrite.java",
