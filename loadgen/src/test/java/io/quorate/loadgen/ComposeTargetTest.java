@@ -96,6 +96,7 @@ final class ComposeTargetTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:TieredStopAtLevel=1");
+    command.add("--enable-native-access=ALL-UNNAMED"); // as in the manifest of the jar
     command.addAll(List.of(Main.class.getName(), "target", directory.toString()));
     command.addAll(List.of(flags));
     Map<String, String> variables =
