@@ -69,6 +69,10 @@ for (const [name, reference] of [
   });
 }
 
+test("a flag is found without its leading dashes", async () => {
+  assert.match((await search("min-free")).join(), /command-line\.html#def-min-free/);
+});
+
 test("pages for users rank above the internals, which are found too", async () => {
   assert.doesNotMatch((await search("snapshot")).slice(0, 3).join(), /internals/);
   assert.match((await search("mutants")).join(), /internals/);
