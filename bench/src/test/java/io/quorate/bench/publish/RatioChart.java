@@ -11,9 +11,9 @@ import java.util.Locale;
  * the same on every JDK.
  */
 final class RatioChart {
-  private static final int WIDTH = 860;
-  private static final int PLOT_LEFT = 450;
-  private static final int PLOT_RIGHT = 790;
+  private static final int WIDTH = 910;
+  private static final int PLOT_LEFT = 500;
+  private static final int PLOT_RIGHT = 840;
   private static final int TOP = 34;
   private static final int LINE = 20;
   private static final int GROUP_GAP = 12;
