@@ -17,6 +17,12 @@ export function definitionAnchors(markdown: MarkdownRenderer): void {
   });
 }
 
+/** The row of a flag also defines the commands' variables that give the flag its default. */
+function definedNames(name: string, meaning: string): string {
+  const variables = name.startsWith("<code>--") ? (meaning.match(/QUORATE_[A-Z_]+/g) ?? []) : [];
+  return [name.replace(/<[^>]*>/g, ""), ...variables].join(", ");
+}
+
 /** VitePress indexes what lies between two headings. So each definition becomes a heading at the end of its section. */
 function withDefinitionsAsSections(html: string): string {
   return html
@@ -24,8 +30,8 @@ function withDefinitionsAsSections(html: string): string {
     .map((section) => {
       const level = Number(/^<h(\d)/.exec(section)?.[1]) + 1;
       const definitions = [...section.matchAll(DEFINITION)].map(
-        ([, anchor, name = "", meaning]) =>
-          `<h${level}>${name.replace(/<[^>]*>/g, "")}<a href="#${anchor}"></a></h${level}>${meaning}`,
+        ([, anchor, name = "", meaning = ""]) =>
+          `<h${level}>${definedNames(name, meaning)}<a href="#${anchor}"></a></h${level}>${meaning}`,
       );
       return section.replace(DEFINITION, "") + definitions.join("");
     })
@@ -62,11 +68,14 @@ export const search: NonNullable<DefaultTheme.Config["search"]> = {
             return Array.isArray(stored?.titles) && stored.titles.length === 0 ? 3 : 1;
           }
           // A definition comes first for its whole name, and after the sections for any other word.
-          const isExact = String(stored?.title).toLowerCase().split(" ")[0] === term.replace(".", "");
+          const names = String(stored?.title).toLowerCase().split(", ");
+          const isExact = names.some((name) => name.split(" ")[0] === term.replace(".", ""));
           const isReference = /\/reference\/(errors|configuration|command-line|metrics)\./.test(id);
           if (isExact && isReference) {
             // TLS_CERT must also win against TLS, which is one of its words.
-            return term.startsWith(".") ? 300 : 30;
+            const boost = term.startsWith(".") ? 300 : 30;
+            // A page defines a common flag before its variants, whose anchors end with a number.
+            return /-\d+$/.test(id) ? boost / 3 : boost;
           }
           return isExact && !id.includes("/http.") ? 0.7 : 0.2;
         },

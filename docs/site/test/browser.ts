@@ -69,6 +69,16 @@ for (const [name, reference] of [
   });
 }
 
+for (const [name, anchor] of [
+  ["--url", "def-url-url"],
+  ["QUORATE_URL", "def-url-url"],
+  ["QUORATE_TOKEN", "def-token-file-file"],
+] as const) {
+  test(`a search for ${name} leads to the common flags`, async () => {
+    assert.equal((await search(name))[0], `/docs/reference/command-line.html#${anchor}`);
+  });
+}
+
 test("a flag is found without its leading dashes", async () => {
   assert.match((await search("min-free")).join(), /command-line\.html#def-min-free/);
 });
