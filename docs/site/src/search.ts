@@ -48,13 +48,16 @@ export const search: NonNullable<DefaultTheme.Config["search"]> = {
       options: {
         // A name such as --min-free or MAX_WATCHES is found by each of its words, and as a whole. The whole name gets
         // a leading dot, so that a search for its first word does not count as a search for the name.
-        // A flag is also found without its leading dashes.
         tokenize: (text) =>
-          (text.match(/[\p{L}\p{N}_-]+/gu) ?? []).flatMap((name) =>
-            /[_-]/.test(name)
-              ? [`.${name}`, /^--.+-/.test(name) ? `.${name.slice(2)}` : "", ...name.split(/[_-]/)].filter(Boolean)
-              : [name],
-          ),
+          (text.match(/[\p{L}\p{N}_-]+/gu) ?? []).flatMap((name) => {
+            if (!/[_-]/.test(name)) {
+              return [name];
+            }
+            const words = name.split(/[_-]/).filter(Boolean);
+            // A flag of several words is also found without its leading dashes.
+            const undashed = name.startsWith("--") && words.length > 1 ? [`.${name.slice(2)}`] : [];
+            return [`.${name}`, ...undashed, ...words];
+          }),
       },
       searchOptions: {
         combineWith: "AND",
