@@ -97,10 +97,10 @@ final class GeneratorTest {
   void chartPutsLossesLeftOfOneAndWinsAsFarRight() {
     assertThat(RatioChart.of(new PublishedRun(json)))
         .contains(
-            "class='even' d='M620.0 ",
-            "class='worse' cx='535.0'",
-            "class='better' cx='705.0'",
-            "class='worse' d='M450.0 ");
+            "class='even' d='M670.0 ",
+            "class='worse' cx='585.0'",
+            "class='better' cx='755.0'",
+            "class='worse' d='M500.0 ");
   }
 
   @Test
