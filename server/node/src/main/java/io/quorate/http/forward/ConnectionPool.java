@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,17 @@ import org.jspecify.annotations.Nullable;
  * A bounded pool of connections to one node, for one or several lanes. A lane takes at most half of
  * what the other lanes leave, so blocked lanes leave connections for a further one. Netty's pools
  * cannot try several addresses for one connection. Owned by one event loop.
+ *
+ * <p>The pool grows gradually. After an election, a connection for each waiting request would keep
+ * both nodes busy while the new leader has yet to confirm its first write.
  */
 final class ConnectionPool {
+
+  /** How many connections an empty pool may open in one iteration of the event loop. */
+  private static final int BASE_GROWTH = 2;
+
+  /** An iteration may open one more connection for every so many that are acquired. */
+  private static final int GROWTH_DIVISOR = 8;
 
   private static final class Share {
     final ConnectionWaiters waiting = new ConnectionWaiters();
@@ -30,6 +40,7 @@ final class ConnectionPool {
   private final int maxIdle;
   private final Supplier<Future<Channel>> connect;
   private final Predicate<Channel> isUsable;
+  private final Executor nextIteration;
 
   /** The most recently used comes first. */
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
@@ -42,30 +53,34 @@ final class ConnectionPool {
   /** Connections that are in use or being opened. Invariant: at most {@link #capacity}. */
   private int acquired;
 
+  private int openedInIteration;
   private boolean serving;
 
   /**
    * @param capacity of all lanes together. If it equals {@code laneCapacity}, the pool is for one
    *     lane, which may take all of it
    * @param maxIdle how many unused connections stay open
+   * @param nextIteration runs a task after the event loop has polled its sockets again
    */
   ConnectionPool(
       int laneCapacity,
       int capacity,
       int maxIdle,
       Supplier<Future<Channel>> connect,
-      Predicate<Channel> isUsable) {
+      Predicate<Channel> isUsable,
+      Executor nextIteration) {
     this.laneCapacity = laneCapacity;
     this.capacity = capacity;
     this.maxIdle = maxIdle;
     this.connect = connect;
     this.isUsable = isUsable;
+    this.nextIteration = nextIteration;
   }
 
   /** Completes the promise with a connection, which must be released once. */
   void acquire(Lane lane, Urgency urgency, Promise<Channel> promise) {
     Share share = shareOf(lane);
-    if (isExhausted(share) || !share.waiting.isEmpty()) {
+    if (!canSupply(share) || !share.waiting.isEmpty()) {
       share.waiting.add(promise, urgency);
     } else {
       supply(share, promise);
@@ -96,6 +111,11 @@ final class ConnectionPool {
   private boolean isExhausted(Share share) {
     return share.acquired == laneCapacity
         || (capacity > laneCapacity && share.acquired >= capacity - acquired);
+  }
+
+  private boolean canSupply(Share share) {
+    boolean mayGrow = openedInIteration < BASE_GROWTH + acquired / GROWTH_DIVISOR;
+    return !isExhausted(share) && (mayGrow || !idle.isEmpty());
   }
 
   /** Whether requests wait in the lane that uses this connection. */
@@ -132,7 +152,7 @@ final class ConnectionPool {
     Share next = null;
     for (Share share : shares.values()) {
       if (!share.waiting.isEmpty()
-          && !isExhausted(share)
+          && canSupply(share)
           && (next == null || share.acquired < next.acquired)) {
         next = share;
       }
@@ -151,6 +171,13 @@ final class ConnectionPool {
       }
       channel.close();
     }
+    open(share, promise);
+  }
+
+  private void open(Share share, Promise<Channel> promise) {
+    if (openedInIteration++ == 0) {
+      nextIteration.execute(this::beginIteration);
+    }
     Future<Channel> opening = connect.get();
     opening.addListener(
         done -> {
@@ -163,5 +190,10 @@ final class ConnectionPool {
             serve();
           }
         });
+  }
+
+  private void beginIteration() {
+    openedInIteration = 0;
+    serve();
   }
 }

@@ -160,7 +160,8 @@ public final class LeaderConnections {
                 lanes * laneCapacity,
                 key.kind() == Lane.Kind.WAIT ? poolSize : lanes * laneCapacity,
                 () -> connect(key),
-                LeaderConnections::isUsable));
+                LeaderConnections::isUsable,
+                task -> key.loop().schedule(task, 0, TimeUnit.NANOSECONDS)));
   }
 
   private static HttpUrl urlOf(PoolKey key) {

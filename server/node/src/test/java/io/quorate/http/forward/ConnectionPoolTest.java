@@ -7,18 +7,24 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
+import java.net.ConnectException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConnectionPoolTest {
+  private final List<Runnable> nextIteration = new ArrayList<>();
   private int opened;
 
   @Test
   void releasedConnectionGoesToTheOldestWaiterThatHasNotWithdrawn() {
-    var pool = new ConnectionPool(1, 1, 1, this::connect, any -> true);
+    var pool = pool(1, 1, 1);
     Promise<Channel> holder = acquire(pool, Lane.READ);
     Promise<Channel> withdrawn = acquire(pool, Lane.READ);
     Promise<Channel> next = acquire(pool, Lane.READ);
@@ -33,7 +39,7 @@ final class ConnectionPoolTest {
 
   @Test
   void renewalGoesFirstAndARequestNearItsDeadlineLast() {
-    var pool = new ConnectionPool(1, 1, 1, this::connect, any -> true);
+    var pool = pool(1, 1, 1);
     Lane lane = Lane.DEFAULT_QUORUM;
     long now = System.nanoTime();
     long hour = TimeUnit.HOURS.toNanos(1);
@@ -52,7 +58,7 @@ final class ConnectionPoolTest {
 
   @Test
   void blockedLanesLeaveConnectionsToFurtherOnesWithinTheCapacity() {
-    var pool = new ConnectionPool(8, 24, 24, this::connect, any -> true);
+    var pool = pool(8, 24, 24);
     List<Integer> taken = IntStream.range(0, 7).mapToObj(w -> fill(pool, w).size()).toList();
 
     assertThat(taken).containsExactly(8, 8, 4, 2, 1, 1, 0);
@@ -60,7 +66,7 @@ final class ConnectionPoolTest {
 
   @Test
   void idleConnectionsServeEveryLane() {
-    var pool = new ConnectionPool(8, 24, 24, this::connect, any -> true);
+    var pool = pool(8, 24, 24);
     for (int quorum = 0; quorum < 7; quorum++) {
       fill(pool, quorum).forEach(pool::release);
     }
@@ -70,7 +76,7 @@ final class ConnectionPoolTest {
 
   @Test
   void surplusIdleConnectionsAreClosed() {
-    var pool = new ConnectionPool(4, 4, 2, this::connect, any -> true);
+    var pool = pool(4, 4, 2);
     List<Channel> burst = fill(pool, 1);
     burst.forEach(pool::release);
 
@@ -79,7 +85,7 @@ final class ConnectionPoolTest {
 
   @Test
   void releasedConnectionGoesToTheLaneThatHasNone() {
-    var pool = new ConnectionPool(1, 2, 2, this::connect, any -> true);
+    var pool = pool(1, 2, 2);
     Channel first = acquire(pool, lane(1)).getNow();
     Channel second = acquire(pool, lane(2)).getNow();
     Promise<Channel> sameAsSecond = acquire(pool, lane(2));
@@ -93,12 +99,76 @@ final class ConnectionPoolTest {
     assertThat(sameAsSecond.isDone()).isFalse();
   }
 
+  @Test
+  void burstOpensFewConnectionsAndReusesThem() {
+    var pool = pool(256, 256, 256);
+    List<Promise<Channel>> burst = burst(pool, 100);
+    assertThat(opened).isEqualTo(2);
+
+    for (Promise<Channel> request : burst) {
+      assertThat(request.isSuccess()).isTrue();
+      pool.release(request.getNow());
+    }
+    assertThat(opened).isEqualTo(2);
+  }
+
+  /** On a slow link, a pool that waited for its connects would grow once per round trip. */
+  @ParameterizedTest
+  @CsvSource({"256, 25", "10000, 55"})
+  void poolGrowsInEachIterationWhileNoConnectCompletes(int requests, int iterations) {
+    Supplier<Future<Channel>> slowConnect =
+        () -> {
+          opened++;
+          return ImmediateEventExecutor.INSTANCE.newPromise();
+        };
+    var pool =
+        new ConnectionPool(requests, requests, 0, slowConnect, any -> true, nextIteration::add);
+    burst(pool, requests);
+    for (int iteration = 0; iteration < iterations; iteration++) {
+      iterate();
+    }
+
+    assertThat(opened).isEqualTo(requests);
+    assertThat(nextIteration).isEmpty();
+  }
+
+  @Test
+  void eachRequestOfABurstLearnsThatTheNodeIsUnreachable() {
+    Supplier<Future<Channel>> refused =
+        () -> ImmediateEventExecutor.INSTANCE.newFailedFuture(new ConnectException());
+    var pool = new ConnectionPool(256, 256, 256, refused, any -> true, nextIteration::add);
+    List<Promise<Channel>> burst = burst(pool, 100);
+    while (!nextIteration.isEmpty()) {
+      iterate();
+    }
+
+    assertThat(burst).map(Promise::cause).hasOnlyElementsOfType(ConnectException.class);
+    assertThat(burst).allMatch(Promise::isDone);
+  }
+
+  private ConnectionPool pool(int laneCapacity, int capacity, int maxIdle) {
+    return new ConnectionPool(
+        laneCapacity, capacity, maxIdle, this::connect, any -> true, nextIteration::add);
+  }
+
+  private void iterate() {
+    List<Runnable> due = List.copyOf(nextIteration);
+    nextIteration.clear();
+    due.forEach(Runnable::run);
+  }
+
+  private static List<Promise<Channel>> burst(ConnectionPool pool, int requests) {
+    return Stream.generate(() -> acquire(pool, Lane.DEFAULT_QUORUM)).limit(requests).toList();
+  }
+
   /** Takes all connections that the lane of this quorum can get. */
-  private static List<Channel> fill(ConnectionPool pool, int quorum) {
-    return Stream.generate(() -> lane(quorum))
-        .takeWhile(lane -> !pool.isExhausted(lane))
-        .map(lane -> acquire(pool, lane).getNow())
-        .toList();
+  private List<Channel> fill(ConnectionPool pool, int quorum) {
+    List<Channel> taken = new ArrayList<>();
+    while (!pool.isExhausted(lane(quorum))) {
+      taken.add(acquire(pool, lane(quorum)).getNow());
+      iterate();
+    }
+    return taken;
   }
 
   private static Lane lane(int quorum) {
