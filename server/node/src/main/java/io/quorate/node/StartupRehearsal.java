@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *       part in an automatic failover.
  *   <li>A node of the test kit, or in a JVM with {@code -XX:TieredStopAtLevel=1}, is short-lived.
  *   <li>A node with less than 128 MiB of heap or of direct memory needs that memory itself.
- *   <li>A node with a class cache finds the code loaded and linked.
+ *   <li>A node with an AOT cache finds the code loaded and linked. The class cache of earlier Java
+ *       versions does not link it.
  *   <li>A node that joins a running cluster needs its data first. It ends the rehearsal as soon as
  *       one of its configured peers reports that it is ready.
  * </ul>
@@ -41,8 +42,6 @@ final class StartupRehearsal {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRehearsal.class);
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-  private static final List<String> CLASS_CACHE_OPTIONS =
-      List.of("-XX:AOTCache=", "-XX:SharedArchiveFile=");
 
   private StartupRehearsal() {}
 
@@ -51,7 +50,7 @@ final class StartupRehearsal {
     if (appliesTo(config)
         && Fatal.ownsProcess()
         && FailoverRehearsal.suitsThisJvm()
-        && !usesClassCache()) {
+        && !usesAotCache()) {
       CompletableFuture<Void> rehearsal = FailoverRehearsal.start(config);
       loop.execute(() -> cancelIfAPeerIsReady(rehearsal, config, connections, loop));
       await(rehearsal, MAX_WAIT);
@@ -61,9 +60,8 @@ final class StartupRehearsal {
   /**
    * The launcher's cache has compressed pointers, so it is unused with ZGC or a heap above 32 GB.
    */
-  private static boolean usesClassCache() {
-    return namesClassCache(jvmOptions())
-        && System.getProperty("java.vm.compressedOopsMode") != null;
+  private static boolean usesAotCache() {
+    return namesAotCache(jvmOptions()) && System.getProperty("java.vm.compressedOopsMode") != null;
   }
 
   private static List<String> jvmOptions() {
@@ -74,9 +72,8 @@ final class StartupRehearsal {
     }
   }
 
-  static boolean namesClassCache(List<String> jvmOptions) {
-    return jvmOptions.stream()
-        .anyMatch(option -> CLASS_CACHE_OPTIONS.stream().anyMatch(option::startsWith));
+  static boolean namesAotCache(List<String> jvmOptions) {
+    return jvmOptions.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
   }
 
   private static void cancelIfAPeerIsReady(

@@ -42,13 +42,16 @@ final class StartupRehearsalTest {
   }
 
   @Test
-  void classCacheIsRecognizedButItsTrainingIsNot() {
-    assertThat(StartupRehearsal.namesClassCache(List.of("-Xmx1g", "-XX:AOTCache=a"))).isTrue();
-    assertThat(StartupRehearsal.namesClassCache(List.of("-XX:SharedArchiveFile=a"))).isTrue();
-    assertThat(
-            StartupRehearsal.namesClassCache(
-                List.of("-XX:AOTCacheOutput=a", "-XX:ArchiveClassesAtExit=a")))
-        .isFalse();
+  void aotCacheIsRecognized() {
+    assertThat(StartupRehearsal.namesAotCache(List.of("-Xmx1g", "-XX:AOTCache=a"))).isTrue();
+  }
+
+  @Test
+  void neitherATrainingNorAnUnlinkedClassCacheCountsAsAnAotCache() {
+    List<String> options =
+        List.of("-XX:AOTCacheOutput=a", "-XX:ArchiveClassesAtExit=a", "-XX:SharedArchiveFile=a");
+
+    assertThat(StartupRehearsal.namesAotCache(options)).isFalse();
   }
 
   @Test
