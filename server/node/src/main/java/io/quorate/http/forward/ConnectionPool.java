@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionPool {
 
-  /** How many connections an empty pool may open in one iteration of the event loop. */
-  private static final int BASE_GROWTH = 2;
+  /** The base growth of a pool whose requests soon release their connections. */
+  static final int GRADUAL_GROWTH = 2;
 
   /** An iteration may open one more connection for every so many that are acquired. */
   private static final int GROWTH_DIVISOR = 8;
@@ -38,6 +38,7 @@ final class ConnectionPool {
   private final int laneCapacity;
   private final int capacity;
   private final int maxIdle;
+  private final int baseGrowth;
   private final Supplier<Future<Channel>> connect;
   private final Predicate<Channel> isUsable;
   private final Executor nextIteration;
@@ -60,18 +61,21 @@ final class ConnectionPool {
    * @param capacity of all lanes together. If it equals {@code laneCapacity}, the pool is for one
    *     lane, which may take all of it
    * @param maxIdle how many unused connections stay open
-   * @param nextIteration runs a task after the event loop has polled its sockets again
+   * @param baseGrowth how many connections an empty pool may open in one iteration of the loop
+   * @param nextIteration runs a task later, without keeping the event loop from its sockets
    */
   ConnectionPool(
       int laneCapacity,
       int capacity,
       int maxIdle,
+      int baseGrowth,
       Supplier<Future<Channel>> connect,
       Predicate<Channel> isUsable,
       Executor nextIteration) {
     this.laneCapacity = laneCapacity;
     this.capacity = capacity;
     this.maxIdle = maxIdle;
+    this.baseGrowth = baseGrowth;
     this.connect = connect;
     this.isUsable = isUsable;
     this.nextIteration = nextIteration;
@@ -114,14 +118,14 @@ final class ConnectionPool {
   }
 
   private boolean canSupply(Share share) {
-    boolean mayGrow = openedInIteration < BASE_GROWTH + acquired / GROWTH_DIVISOR;
+    boolean mayGrow = openedInIteration - acquired / GROWTH_DIVISOR < baseGrowth;
     return !isExhausted(share) && (mayGrow || !idle.isEmpty());
   }
 
-  /** Whether requests wait in the lane that uses this connection. */
+  /** Whether the lane that uses this connection has no more of them for its waiting requests. */
   boolean isAwaited(Channel channel) {
     Share share = inUse.get(channel);
-    return share != null && !share.waiting.isEmpty();
+    return share != null && !share.waiting.isEmpty() && isExhausted(share);
   }
 
   private Share shareOf(Lane lane) {

@@ -152,6 +152,9 @@ public final class LeaderConnections {
           case REPORT, CONTROL -> MAX_CONTROL_POOL_SIZE;
         };
     int lanes = key.kind() == Lane.Kind.HIGH_QUORUM ? QUORUM_LANES : 1;
+    // While waiting writes queued for the pool to grow, later ones could overtake them.
+    int baseGrowth =
+        key.kind() == Lane.Kind.WAIT ? Integer.MAX_VALUE : ConnectionPool.GRADUAL_GROWTH;
     return pools.computeIfAbsent(
         key,
         absent ->
@@ -159,6 +162,7 @@ public final class LeaderConnections {
                 laneCapacity,
                 lanes * laneCapacity,
                 key.kind() == Lane.Kind.WAIT ? poolSize : lanes * laneCapacity,
+                baseGrowth,
                 () -> connect(key),
                 LeaderConnections::isUsable,
                 task -> key.loop().schedule(task, 0, TimeUnit.NANOSECONDS)));

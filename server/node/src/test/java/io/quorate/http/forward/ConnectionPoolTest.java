@@ -1,5 +1,6 @@
 package io.quorate.http.forward;
 
+import static io.quorate.http.forward.ConnectionPool.GRADUAL_GROWTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
@@ -112,6 +113,15 @@ final class ConnectionPoolTest {
     assertThat(opened).isEqualTo(2);
   }
 
+  @Test
+  void requestsThatWaitOnlyForGrowthDoNotStopAnotherClientsPipeline() {
+    var pool = pool(256, 256, 256);
+    Channel pipelined = acquire(pool, Lane.DEFAULT_QUORUM).getNow();
+
+    assertThat(burst(pool, 100)).anyMatch(request -> !request.isDone());
+    assertThat(pool.isAwaited(pipelined)).isFalse();
+  }
+
   /** On a slow link, a pool that waited for its connects would grow once per round trip. */
   @ParameterizedTest
   @CsvSource({"256, 25", "10000, 55"})
@@ -122,7 +132,8 @@ final class ConnectionPoolTest {
           return ImmediateEventExecutor.INSTANCE.newPromise();
         };
     var pool =
-        new ConnectionPool(requests, requests, 0, slowConnect, any -> true, nextIteration::add);
+        new ConnectionPool(
+            requests, requests, 0, GRADUAL_GROWTH, slowConnect, any -> true, nextIteration::add);
     burst(pool, requests);
     for (int iteration = 0; iteration < iterations; iteration++) {
       iterate();
@@ -136,7 +147,8 @@ final class ConnectionPoolTest {
   void eachRequestOfABurstLearnsThatTheNodeIsUnreachable() {
     Supplier<Future<Channel>> refused =
         () -> ImmediateEventExecutor.INSTANCE.newFailedFuture(new ConnectException());
-    var pool = new ConnectionPool(256, 256, 256, refused, any -> true, nextIteration::add);
+    var pool =
+        new ConnectionPool(256, 256, 256, GRADUAL_GROWTH, refused, any -> true, nextIteration::add);
     List<Promise<Channel>> burst = burst(pool, 100);
     while (!nextIteration.isEmpty()) {
       iterate();
@@ -148,7 +160,13 @@ final class ConnectionPoolTest {
 
   private ConnectionPool pool(int laneCapacity, int capacity, int maxIdle) {
     return new ConnectionPool(
-        laneCapacity, capacity, maxIdle, this::connect, any -> true, nextIteration::add);
+        laneCapacity,
+        capacity,
+        maxIdle,
+        GRADUAL_GROWTH,
+        this::connect,
+        any -> true,
+        nextIteration::add);
   }
 
   private void iterate() {
