@@ -80,7 +80,7 @@ FROM base AS loadgen
 RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
 USER 10001:10001
-ARG VERSION=2.0.0
+ARG VERSION=2.1.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
@@ -101,7 +101,7 @@ ENV BIND_ADDRESS=0.0.0.0 DATA_DIR=/var/lib/quorate
 VOLUME /var/lib/quorate
 USER 10001:10001
 EXPOSE 8080
-ARG VERSION=2.0.0
+ARG VERSION=2.1.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \

@@ -4,7 +4,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>2.0.0</version>
+  <version>2.1.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A replicated key-value store over plain HTTP with a write quorum per write.</description>

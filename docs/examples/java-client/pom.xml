@@ -16,12 +16,12 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
-      <version>2.0.0</version>
+      <version>2.1.0</version>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
-      <version>2.0.0</version>
+      <version>2.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
