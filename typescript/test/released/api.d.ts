@@ -1,4 +1,4 @@
-// The public declarations of release 1.6, as the compiler emitted them, without comments and private fields.
+// The public declarations of release 2.0, as the compiler emitted them, without comments and private fields.
 
 export declare class Client implements AsyncDisposable {
   constructor(urls: string | URL | readonly (string | URL)[], options?: ClientOptions);
@@ -8,6 +8,7 @@ export declare class Client implements AsyncDisposable {
   delete(key: string, options?: Conditions & WriteOptions): Promise<WriteResult>;
   increment(key: string, amount?: bigint | number, options?: AddOptions & WriteOptions): Promise<bigint>;
   batch(operations: Iterable<Op>, options?: WriteOptions): Promise<BatchResult>;
+  writeGroups(groups: Iterable<Iterable<Op>>, options?: WriteOptions): Promise<WriteResult[]>;
   update<V extends Value>(
     key: string,
     change: (entry: Entry | undefined) => V | Promise<V>,
@@ -48,6 +49,10 @@ export declare class RejectedError extends NotAppliedError {}
 export declare class UnavailableError extends NotAppliedError {}
 export declare class LockLostError extends NotAppliedError {}
 export declare class HistoryGoneError extends RejectedError {}
+export declare class GroupsFailedError extends QuorateError {
+  readonly applied: ReadonlyMap<number, WriteResult>;
+  readonly failures: ReadonlyMap<number, QuorateError>;
+}
 export interface Watch extends AsyncIterableIterator<WatchEvent>, AsyncDisposable {
   readonly position: Revision;
   next(): Promise<IteratorResult<WatchEvent, undefined>>;
@@ -60,21 +65,13 @@ export interface Cache extends AsyncDisposable {
   readonly error: QuorateError | undefined;
   get(key: string): Entry | undefined;
   entries(): Map<string, Entry>;
-  addListener(listener: (events: readonly WatchEvent[]) => unknown): () => void;
+  list(prefix?: string, options?: CacheListOptions): Entry[];
+  addListener(listener: (events: readonly CacheEvent[]) => unknown): () => void;
   close(): Promise<void>;
-}
-interface Renewed extends AsyncDisposable {
-  readonly key: string;
-  readonly held: boolean;
-  readonly signal: AbortSignal;
-  release(): Promise<void>;
 }
 export interface Lock extends Renewed {
   readonly token: number;
   write(operations: Iterable<Op>, options?: CallOptions): Promise<BatchResult>;
-}
-export interface Lease extends Renewed {
-  put(key: string, value: Value, options?: Conditions & CallOptions): Promise<WriteResult>;
 }
 export interface Election extends AsyncDisposable {
   readonly key: string;
@@ -89,8 +86,27 @@ export interface Registration extends AsyncDisposable {
 }
 export interface Transaction {
   get(key: string): Promise<Entry | undefined>;
+  getAll(keys: Iterable<string>): Promise<Map<string, Entry>>;
   put(key: string, value: Value, options?: Expiry): void;
   delete(key: string): void;
+}
+interface Renewed extends AsyncDisposable {
+  readonly key: string;
+  readonly held: boolean;
+  readonly signal: AbortSignal;
+  release(): Promise<void>;
+}
+export interface Lease extends Renewed {
+  put(key: string, value: Value, options?: Conditions & CallOptions): Promise<WriteResult>;
+}
+export interface Expiry {
+  readonly ttl?: number | "keep" | undefined;
+  readonly grace?: number | undefined;
+  readonly lease?: Lease | string | undefined;
+}
+export interface PutOptions extends Conditions, Expiry {}
+export interface AddOptions extends PutOptions {
+  readonly ttlIfNew?: number | undefined;
 }
 export declare class Op {
   private constructor();
@@ -152,15 +168,6 @@ export interface Conditions {
   readonly ifAbsent?: boolean | undefined;
   readonly ifValue?: Value;
 }
-export interface Expiry {
-  readonly ttl?: number | "keep" | undefined;
-  readonly grace?: number | undefined;
-  readonly lease?: Lease | string | undefined;
-}
-export interface PutOptions extends Conditions, Expiry {}
-export interface AddOptions extends PutOptions {
-  readonly ttlIfNew?: number | undefined;
-}
 export interface RangeOptions extends CallOptions {
   readonly after?: string | undefined;
   readonly end?: string | undefined;
@@ -188,6 +195,7 @@ export interface CampaignOptions extends WriteOptions {
 export interface LockOptions extends CampaignOptions {
   readonly wait?: number | undefined;
 }
+export type CacheListOptions = Pick<ListOptions, "after" | "end" | "reverse" | "limit">;
 export type CallKind =
   "get" | "put" | "delete" | "increment" | "batch" | "deletePrefix" | "list" | "lock" | "renewal" | "watch" | "status";
 export type CallOutcome = "success" | "conditionFailed" | "rejected" | "unavailable" | "unknown" | "aborted";
@@ -219,14 +227,32 @@ export declare class Entry {
   readonly revision: Revision;
   readonly expiresAtMs?: number | undefined;
   readonly lease?: string | undefined;
-  constructor(key: string, value: Uint8Array, revision: Revision, expiresAtMs?: number, lease?: string);
+  constructor(
+    key: string,
+    value: Uint8Array,
+    revision: Revision,
+    expiresAtMs?: number | undefined,
+    lease?: string | undefined,
+  );
   get text(): string;
+  toJSON(): EntryJson;
+}
+export interface EntryJson {
+  readonly key: string;
+  readonly value?: string;
+  readonly valueBase64?: string;
+  readonly revision: string;
+  readonly expiresAtMs?: number | undefined;
+  readonly lease?: string | undefined;
 }
 export interface WatchEvent {
   readonly type: "put" | "delete";
   readonly entry: Entry;
   readonly expired: boolean;
   readonly more: boolean;
+}
+export interface CacheEvent extends WatchEvent {
+  readonly previous: Entry | undefined;
 }
 export interface WriteResult {
   readonly revision: Revision;
