@@ -18,7 +18,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A secured release with a continuous backup: installed anew, and upgraded from 1.6. */
+/**
+ * A secured cluster with a continuous backup: installed anew, and upgraded from the last release.
+ */
 @Tag("soak")
 @Isolated
 @Timeout(value = 60, unit = TimeUnit.MINUTES)

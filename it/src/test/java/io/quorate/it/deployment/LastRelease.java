@@ -3,13 +3,13 @@ package io.quorate.it.deployment;
 import io.quorate.it.support.util.Command;
 import java.nio.file.Path;
 
-/** The image and the Kubernetes files of release 1.6. */
+/** The image and the Kubernetes files of the last release. */
 final class LastRelease {
 
   /** Built from that release's Dockerfile before the tests run. */
-  static final String IMAGE = System.getProperty("quorate.image.released", "quorate:1.6");
+  static final String IMAGE = System.getProperty("quorate.image.released", "quorate:2.0");
 
-  private static final String COMMIT = "897de36";
+  private static final String COMMIT = "d855330";
 
   private LastRelease() {}
 

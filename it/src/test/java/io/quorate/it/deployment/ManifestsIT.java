@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** An installation of release 1.6, upgraded to the current manifests, image and chart in turn. */
+/** The last release, upgraded to the current manifests, image and chart in turn. */
 @Tag("soak")
 @Isolated
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
@@ -44,13 +44,13 @@ final class ManifestsIT {
       Path released = LastRelease.kubernetesFiles(files);
       apply(kubernetes, overlay(files.resolve("old"), released, LastRelease.IMAGE));
       writer.start("http://quorate." + kubernetes.namespace() + ":8080", "", "unused", files);
-      writer.failuresDuring("release 1.6", () -> {});
+      writer.failuresDuring("last release", () -> {});
 
       Path manifests = Path.of("..", "kubernetes");
       String mixed = overlay(files.resolve("mixed"), manifests, LastRelease.IMAGE);
-      writer.failuresDuring("new manifests, image of 1.6", () -> apply(kubernetes, mixed));
+      writer.failuresDuring("new manifests, old image", () -> apply(kubernetes, mixed));
       String current = overlay(files.resolve("new"), manifests, Kubernetes.IMAGE);
-      writer.failuresDuring("upgrade from 1.6", () -> apply(kubernetes, current));
+      writer.failuresDuring("new image", () -> apply(kubernetes, current));
       HelmRelease release = new HelmRelease(kubernetes, "quorate");
       writer.failuresDuring(
           "all pods of the manifests restarted",

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * that begin with # are ignored.
  *
  * <pre>
- * V1_6 | the suite | the test
+ * V2_0 | the suite | the test
  *   Wrong result: what the release did.
- * V1_6 | the suite | another test
+ * V2_0 | the suite | another test
  *   Unsupported node: what sets it apart from a real node of the release.
  * </pre>
  */

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class EarlierReleasesIT {
 
   private static final String STEPS =
-      "upgrade all nodes to 1.6 first, or stop all nodes and start this release on the same"
-          + " directories";
+      "upgrade all nodes to 1.6 first and then to 2.0, or stop all nodes and start this release"
+          + " on the same directories";
 
   /** The newest release that has another message format than this one. */
   private static final Release REFUSED = Release.V1_2;
@@ -46,8 +46,11 @@ final class EarlierReleasesIT {
     Eventually.asserted(() -> assertThat(hasty.printedSinceStart()).contains(STEPS));
     assertThat(hasty.client().readiness().status()).isEqualTo(503);
 
-    restart(List.of(hasty), Releases.LAST);
-    assertHasTheValue(Releases.changeAll(Releases.changeAll(cluster, Releases.LAST), Release.THIS));
+    restart(List.of(hasty), Release.V1_6);
+    for (Release next : List.of(Release.V1_6, Releases.LAST, Release.THIS)) {
+      cluster = Releases.changeAll(cluster, next);
+    }
+    assertHasTheValue(cluster);
   }
 
   @Test
@@ -84,10 +87,10 @@ final class EarlierReleasesIT {
     assertHasTheValue(cluster.awaitSettled());
   }
 
-  /** Their messages are those of the last release, so no node can refuse them. */
+  /** No node refuses them, because they have the message format of this release. */
   @ParameterizedTest
   @Tag("soak")
-  @EnumSource(names = {"V1_3", "V1_4", "V1_5"})
+  @EnumSource(names = {"V1_3", "V1_4", "V1_5", "V1_6"})
   void releaseWithTheSameMessagesLosesNoData(Release earlier) {
     assertHasTheValue(Releases.changeAll(startWithAValue(earlier), Release.THIS));
   }

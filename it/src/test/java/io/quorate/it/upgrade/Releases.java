@@ -30,6 +30,7 @@ public final class Releases {
     V1_4("dc80c2f"),
     V1_5("6568416"),
     V1_6("897de36"),
+    V2_0("d855330"),
     THIS("");
 
     final String commit;
@@ -44,7 +45,7 @@ public final class Releases {
   }
 
   /** The only release whose nodes and programs must work with this one. */
-  public static final Release LAST = Release.V1_6;
+  public static final Release LAST = Release.V2_0;
 
   /** Three nodes. Their backlog is small, so that an empty node needs a snapshot. */
   static final ClusterPlan PLAN =

@@ -1,10 +1,8 @@
 package io.quorate.it.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.http.Request;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
@@ -100,7 +98,7 @@ final class ReleasesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"V1_6, THIS", "THIS, V1_6"})
+  @CsvSource({"V2_0, THIS", "THIS, V2_0"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
@@ -138,74 +136,16 @@ final class ReleasesIT {
     Replicas.assertConverged(current);
   }
 
-  /** Writes in the forms that the last release's clients send, and reads with confirmation. */
+  /** The follower forwards writes with their options, and confirms reads with the leader. */
   private static void assertForwards(NodeClient follower, NodeClient leader) {
-    String query = "w=zoned:2&zones=1&ttl=graced:1h&grace=1m";
+    String query = "w=2&zones=1&ttl=1h&grace=1m";
     assertThat(follower.put("forwarded", "first", query).status()).isEqualTo(200);
     assertThat(leader.value("forwarded", "")).contains("first");
     assertThat(leader.put("forwarded", "second", "w=1").status()).isEqualTo(200);
     assertThat(follower.value("forwarded", "")).contains("second");
-    Response last = follower.request("/v1/kv?end=g&reverse=true&limit=ranged:1");
+    Response last = follower.request("/v1/kv?end=g&reverse=true&limit=1");
     assertThat(last.json().findValuesAsText("key")).containsExactly("forwarded");
     assertThat(follower.putIfMatch("forwarded", "late", "", "\"1.1\"").status()).isEqualTo(412);
-  }
-
-  /**
-   * A node of the last release uses a feature only if all members have it. The dead leader cannot
-   * respond to its successor, which therefore relies on the flags of that leader's heartbeats.
-   */
-  @Test
-  void successorOfTheLastReleaseKeepsAllFeaturesWhileTheLeaderOfThisOneIsDead() {
-    Cluster cluster = Releases.start(nodes, Release.THIS, Releases.LAST);
-    for (NodeHandle node : cluster.nodes()) {
-      for (String feature : FEATURES) {
-        Eventually.asserted(
-            () ->
-                assertThat(node.client().status().path(feature).asBoolean()).as(feature).isTrue());
-      }
-    }
-    cluster.leader().kill();
-    NodeClient next = cluster.awaitLeader().leader().client();
-
-    assertThat(writeList(next, delete("a"), delete("b")).status()).isEqualTo(200);
-    assertThat(writeList(next, "null", delete("b")).status()).isEqualTo(200);
-    assertThat(writeList(next, "null", delete("changed")).status())
-        .as("a retry that only the digests of its items tell from the first attempt")
-        .isEqualTo(422);
-  }
-
-  private static String delete(String key) {
-    return "{\"op\":\"delete\",\"key\":\"" + key + "\"}";
-  }
-
-  /** Sends a list of writes, always with the same idempotency key. */
-  private static Response writeList(NodeClient node, String... items) {
-    return node.send(
-        Request.of("POST", "/v1/writes")
-            .withHeader("Idempotency-Key", "list-1")
-            .withBody(("[" + String.join(",", items) + "]").getBytes(UTF_8)));
-  }
-
-  /**
-   * With both quorums configured, a cluster has no policy. The last release then opens its links in
-   * format 6, which has no optional fields.
-   */
-  @Test
-  void clusterWithoutAPolicyGrowsWhileMixedAndIsDowngraded() {
-    ClusterPlan plan = Releases.PLAN.with("WRITE_QUORUM", "1").everywhere("MIN_WRITE_QUORUM", "1");
-    Cluster current = Releases.start(nodes, Releases.LAST, Releases.LAST, plan);
-    assertThat(current.leader().client().put("key", "value", "").status()).isEqualTo(200);
-    Map<String, String> settings = settings(current);
-
-    NodeHandle upgraded = current.follower(1);
-    Releases.change(current, upgraded, Release.THIS);
-    current = Releases.switchOver(Releases.add(nodes, current, Release.THIS, plan), upgraded);
-    assertThat(settings(current)).isEqualTo(settings);
-
-    current = Releases.changeAll(current, Releases.LAST);
-    assertThat(settings(current)).isEqualTo(settings);
-    assertThat(current.leader().client().value("key", "")).contains("value");
-    Replicas.assertConverged(current);
   }
 
   /** What the node holds of the key, as JSON. */

@@ -28,7 +28,6 @@ record Workspace(Path root, String classPath, Path pythonPath) {
   static Workspace withTodaysClients(Release release, Path root) throws IOException {
     Workspace workspace = new Workspace(root, TODAYS_CLASS_PATH, Python.PROJECT.resolve("src"));
     workspace.export(release);
-    workspace.addCodesToFakeNodes();
     if (workspace.hasTypeScript()) {
       Files.delete(root.resolve("typescript/package.json"));
       Files.copy(
@@ -54,20 +53,6 @@ record Workspace(Path root, String classPath, Path pythonPath) {
     if (hasTypeScript()) {
       linkTodays("node_modules");
     }
-  }
-
-  /** The shared fakes of 1.6 omit codes that its real nodes send. */
-  private void addCodesToFakeNodes() throws IOException {
-    insert(
-        "client/src/test/java/io/quorate/client/ManualNode.java",
-        "'detail':'no such key'",
-        ",'code':'no_such_key'");
-    insert("python/tests/support/fake_node.py", "detail=\"no such key\"", ", code=\"no_such_key\"");
-    insert("conformance/scenarios/caches.py", "0 of 1 follower", "\\ncode: held_back");
-  }
-
-  private void insert(String path, String after, String text) throws IOException {
-    write(path, Files.readString(root.resolve(path)).replace(after, after + text));
   }
 
   private void linkTodays(String folder) throws IOException {

@@ -194,7 +194,7 @@ public enum ErrorCode {
       409,
       Applied.NO,
       Retry.NO,
-      "The leader runs the last release, and a member has never responded to that leader",
+      "The leader runs release 1.6, and a member has never responded to that leader",
       "Start all nodes, or finish the [upgrade](../operate/upgrade.md)"),
   INTERNAL_ERROR(
       500,

@@ -104,8 +104,6 @@ public final class ProcessNode implements NodeHandle {
     settings.putAll(variables);
     if (disk != null) {
       settings.put("DATA_DIR", disk.path().toString());
-    } else if (!jar.equals(Jars.SERVER)) {
-      settings.putIfAbsent("DATA_DIR", ""); // the last release would take "none" for a folder
     }
     List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx" + heapMegabytes + "m"));
     if (!variables.containsKey(OWN_JVM_OPTIONS)) {

@@ -33,8 +33,8 @@ public record Formats(int oldest, int newest) {
 
   /** What to do about a node whose release is too old. */
   public static final String UPGRADE_STEPS =
-      "upgrade all nodes to 1.6 first, or stop all nodes and start this release on the same"
-          + " directories";
+      "upgrade all nodes to 1.6 first and then to 2.0, or stop all nodes and start this release"
+          + " on the same directories";
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
