@@ -9,17 +9,19 @@ final class AtomicityMonitor {
 
   private final SimWorld world;
   private final NodeState state;
+  private final InstallMonitor installs;
   private final String name;
 
-  AtomicityMonitor(SimWorld world, NodeState state, String name) {
+  AtomicityMonitor(SimWorld world, NodeState state, InstallMonitor installs, String name) {
     this.world = world;
     this.state = state;
+    this.installs = installs;
     this.name = name;
   }
 
   void check() {
     Ledger ledger = world.oracle.ledger(state.epochState().leadership());
-    if (ledger != null && state.isIntact() && !state.store().isPartial()) {
+    if (ledger != null && installs.mustBeReadable(state)) {
       requireEndOfWrite(ledger, state.appliedVersion());
       world.oracle.serial.applications.checkCounter(state.store(), ledger);
       world.oracle.atomicity.checkVisible(

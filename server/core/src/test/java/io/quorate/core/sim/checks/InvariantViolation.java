@@ -92,7 +92,7 @@ public final class InvariantViolation extends AssertionError {
     LEADER_COMPLETENESS,
     /** Nodes report {@code unclean} exactly if the operator may have caused a loss. */
     UNCLEAN_FLAG,
-    /** A node reports an incomplete state only after it was sent a snapshot. */
+    /** A node reports an incomplete state only while a snapshot that it was sent explains that. */
     INCOMPLETE_ONLY_BY_SNAPSHOT,
     /** A node replies only with what its disk has persisted. */
     PERSISTED_FIRST,

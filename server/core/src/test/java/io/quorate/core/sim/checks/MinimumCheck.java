@@ -6,7 +6,6 @@ import io.quorate.core.sim.checks.InvariantViolation.Invariant;
 import io.quorate.core.sim.world.SimEvent;
 import io.quorate.core.sim.world.SimNode;
 import io.quorate.core.sim.world.SimWorld;
-import io.quorate.core.state.NodeState;
 import io.quorate.core.view.ClusterChangeOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,12 +69,11 @@ public final class MinimumCheck {
     List<QuorumPolicy> stored = new ArrayList<>();
     for (SimNode node : world.nodes) {
       NodeMonitor monitor = node.monitorOrNull();
-      NodeState state = monitor == null ? null : monitor.durableState();
-      if (state != null
-          && state.isIntact()
-          && !state.isUninitialised()
+      if (monitor != null
+          && monitor.mustBeDurablyIntact()
+          && !monitor.durableState().isUninitialised()
           && node.isIn(ledger.members, ledger.members.config().incoming())) {
-        stored.add(state.policy());
+        stored.add(monitor.durableState().policy());
       }
     }
     return stored;

@@ -45,8 +45,9 @@ public final class NodeMonitor {
   /** The state of the running process, or of the last one. */
   private NodeState state = new NodeState(0);
 
+  final InstallMonitor installs;
+
   private StateChanges changes;
-  private InstallMonitor installs;
   private StoreMonitor store;
   private AtomicityMonitor atomicity;
 
@@ -92,11 +93,13 @@ public final class NodeMonitor {
     this.readLocally = new Revision[keys];
     this.readInEpoch = new long[keys];
     this.changes = new StateChanges(state, world.oracle.keys);
-    this.installs = new InstallMonitor(state, toString());
-    this.store = new StoreMonitor(world, state, toString());
-    this.atomicity = new AtomicityMonitor(world, state, toString());
+    this.installs = new InstallMonitor(world.plan.limits().backlogBytes(), toString());
+    this.store = new StoreMonitor(world, state, installs, toString());
+    this.atomicity = new AtomicityMonitor(world, state, installs, toString());
     this.persistedAtomicity =
-        disk == null ? null : new AtomicityMonitor(world, disk.shadow(), this + ", persisted,");
+        disk == null
+            ? null
+            : new AtomicityMonitor(world, disk.shadow(), installs, this + ", persisted,");
   }
 
   /** Starts monitoring a new process that has recovered this incarnation's data. */
@@ -104,9 +107,8 @@ public final class NodeMonitor {
     state = recovered;
     missedThrough = recovered.lastVersion();
     changes = new StateChanges(recovered, world.oracle.keys);
-    store = new StoreMonitor(world, recovered, toString());
-    atomicity = new AtomicityMonitor(world, recovered, toString());
-    installs = new InstallMonitor(recovered, toString());
+    store = new StoreMonitor(world, recovered, installs, toString());
+    atomicity = new AtomicityMonitor(world, recovered, installs, toString());
     policy = recovered.policy();
     if (disk != null) {
       checkRecovered(disk.shadow(), recovered);
@@ -153,9 +155,14 @@ public final class NodeMonitor {
     return disk == null ? state : disk.shadow();
   }
 
+  /** Whether {@link #durableState} must hold everything that it has acknowledged. */
+  boolean mustBeDurablyIntact() {
+    return installs.mustBeIntact(durableState());
+  }
+
   /** Records a leader's chunk before it is received. */
   public void onChunk(SnapshotChunk chunk) {
-    installs.onSnapshot(chunk.head());
+    installs.onSent(chunk, state);
     if (!chunk.head().everyWrite()) {
       onKeysReceived(chunk);
     }
@@ -171,7 +178,7 @@ public final class NodeMonitor {
 
   /** Runs after each step of the node. */
   public void check() {
-    installs.check();
+    installs.check(state);
     if (policy.epoch() == state.policy().epoch() && policy.isNewerThan(state.policy())) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS, this + " had " + policy + ", and now has " + state.policy());
@@ -183,13 +190,14 @@ public final class NodeMonitor {
     }
     if (persistedAtomicity != null && disk != null && disk.persisted() != persistedChecked) {
       persistedChecked = disk.persisted();
+      installs.check(disk.shadow());
       persistedAtomicity.check();
     }
   }
 
-  /** Records that this node requests the state of a voter. */
-  public void onPull(Leadership proposed) {
-    installs.onPull(proposed);
+  /** Records a voter's chunk before this candidate receives it. */
+  public void onPulled(Ballot ballot, SnapshotChunk chunk) {
+    installs.onPulled(ballot, chunk, state);
   }
 
   /** Records a vote at the moment when this node casts it. */
@@ -204,7 +212,7 @@ public final class NodeMonitor {
             entered.leadership(),
             state.appliedVersion(),
             state.applied().above(),
-            state.isIntact(),
+            installs.mustBeIntact(state),
             entered.unclean(),
             state.policy(),
             entries));

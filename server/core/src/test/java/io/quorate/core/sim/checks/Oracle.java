@@ -220,7 +220,7 @@ public final class Oracle {
   public void checkReceipts(SimNode node) {
     NodeState state = node.node().state();
     Ledger entered = ledgers.get(state.epochState().leadership());
-    if (entered != null && state.isIntact() && !state.incoming().isInProgress()) {
+    if (entered != null && node.monitor().installs.mustBeSettled(state)) {
       idempotency.checkReceipts(state, entered, node.toString());
       sequences.checkCovered(state, entered, node.toString());
     }

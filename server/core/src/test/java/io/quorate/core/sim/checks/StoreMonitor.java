@@ -28,6 +28,7 @@ final class StoreMonitor {
 
   private final SimWorld world;
   private final NodeState state;
+  private final InstallMonitor installs;
   private final String name;
   private final List<Key> keys;
   private final List<Key> keysInOrder;
@@ -48,9 +49,10 @@ final class StoreMonitor {
   /** Two bits per key: whether it has an entry, and whether that is a tombstone. */
   private final BitSet kinds = new BitSet();
 
-  StoreMonitor(SimWorld world, NodeState state, String name) {
+  StoreMonitor(SimWorld world, NodeState state, InstallMonitor installs, String name) {
     this.world = world;
     this.state = state;
+    this.installs = installs;
     this.name = name;
     this.keys = world.oracle.keys;
     this.keysInOrder = keys.stream().sorted().toList();
@@ -73,12 +75,12 @@ final class StoreMonitor {
   void check(IntFunction<@Nullable Entry> entries) {
     checkListed(entries);
     enterLedger();
-    if (state.epochState().isAbandoned() && state.isIntact()) {
+    if (state.epochState().isAbandoned() && installs.mustBeIntact(state)) {
       throw new InvariantViolation(
           Invariant.OTHER_LEADERSHIP, name + " is complete, but has no leadership's state");
     }
     Ledger present = ledger;
-    if (present == null || !state.isIntact()) {
+    if (present == null || !installs.mustBeIntact(state)) {
       return;
     }
     long nowApplied = state.appliedVersion();

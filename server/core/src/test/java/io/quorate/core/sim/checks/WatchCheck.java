@@ -102,7 +102,7 @@ public final class WatchCheck {
   /** Single writes are of use only to a candidate that has a complete state of the same epoch. */
   private static boolean sharesEpoch(SimNode candidate, SnapshotHead head) {
     NodeState state = candidate.node().state();
-    return state.isIntact()
+    return candidate.monitor().installs.mustBeIntact(state)
         && state.epochState().leadership().equals(head.epochState().leadership());
   }
 

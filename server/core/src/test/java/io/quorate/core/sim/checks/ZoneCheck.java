@@ -115,7 +115,7 @@ public final class ZoneCheck {
   private static boolean isOnlyOnIncompleteNodes(ClientWrite write, List<SimNode> nodes) {
     List<NodeMonitor> holders =
         nodes.stream().map(SimNode::monitor).filter(node -> node.covers(write)).toList();
-    return !holders.isEmpty() && holders.stream().noneMatch(node -> node.durableState().isIntact());
+    return !holders.isEmpty() && holders.stream().noneMatch(NodeMonitor::mustBeDurablyIntact);
   }
 
   private SimNode awaitLeader(List<SimNode> nodes) {

@@ -185,6 +185,12 @@ final class LeadershipMutants {
             "void endIfObsolete() {",
             "void endIfObsolete() { state.setIntact(state.isIntact() && install != null);"),
         Mutant.of(
+            "a node calls itself incomplete instead of staging a small snapshot",
+            Invariant.INCOMPLETE_ONLY_BY_SNAPSHOT,
+            "SnapshotInstall.java",
+            "this.inPlace = head.isFull() && (",
+            "this.inPlace = !head.isFull() || ("),
+        Mutant.of(
             "a majority elects regardless of the minimum write quorum",
             Invariant.ELECTION_QUORUM,
             "ElectionQuorum.java",

@@ -292,6 +292,9 @@ public final class SimLink {
           request.done = true;
           if (chunk != null) {
             world.events.record(SimEvent.STATE_PULLED);
+            owner
+                .monitor()
+                .onPulled(world.oracle.elections.ballot(owner, message.leadership()), chunk);
             WatchCheck.onPulled(owner, target.monitorOrNull(), message, chunk);
           }
           owner.node().peers().onPullReply(peer, number, chunk, owner.nowNanos());

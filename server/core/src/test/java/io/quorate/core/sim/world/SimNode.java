@@ -639,7 +639,6 @@ public final class SimNode implements Outbox {
   public void pull(int follower, long number, Pull pull) {
     world.trace(() -> this + ": pulls from " + links.get(follower) + ": " + pull);
     world.oracle.elections.ballot(this, pull.leadership()).onPull(peers.get(follower));
-    monitor().onPull(pull.leadership());
     links.get(follower).pull(number, pull);
   }
 
