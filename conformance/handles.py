@@ -106,6 +106,9 @@ class Claim(Handle):
     def put(self, key: str, value: str, **conditions: bool) -> Call:
         return self._call("put", key=key, value=value, **conditions)
 
+    def end_block(self) -> Call:
+        return self._call("end_block")
+
     def is_held(self) -> bool:
         return bool(self._call("state").succeeds()["held"])
 

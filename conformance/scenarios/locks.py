@@ -203,6 +203,46 @@ def task_loses_its_lock_after_the_last_renewal(s: Stage) -> None:
 
 
 @scenario
+def block_loses_its_lock(s: Stage) -> None:
+    """The end of the block fails, once. The end of a lease's block does not."""
+    client = s.client()
+    lock, lease = client.lock("lock", TTL_MS).opened(), client.lease("lease", TTL_MS).opened()
+    s.store.write({"lock": "rival", "lease": None})
+    lock.ends()
+    lease.ends()
+    lock.end_block().fails_with("lock_lost")
+    lock.end_block().succeeds()
+    lease.end_block().succeeds()
+
+
+@scenario
+def block_loses_its_lock_after_the_last_renewal(s: Stage) -> None:
+    """Only a release finds the loss. The end of the block fails, also after a release or a close within it."""
+    client = s.client()
+    locks = {key: client.lock(key, LONG_TTL_MS).opened() for key in ("ended", "released", "closed")}
+    s.store.write(dict.fromkeys(locks, "rival"))
+    locks["ended"].end_block().fails_with("lock_lost")
+    locks["released"].close().succeeds()
+    locks["released"].end_block().fails_with("lock_lost")
+    client.close().succeeds()
+    locks["closed"].end_block().fails_with("lock_lost")
+    expect_equal([s.store.get(key) for key in locks], ["rival"] * 3)
+
+
+@scenario
+def block_keeps_its_lock(s: Stage) -> None:
+    """The block ends normally, also after the holder or the closing client has released the lock."""
+    client = s.client()
+    locks = {key: client.lock(key, LONG_TTL_MS).opened() for key in ("ended", "released", "closed")}
+    locks["ended"].end_block().succeeds()
+    expect_equal(s.store.get("ended"), None)
+    locks["released"].close().succeeds()
+    locks["released"].end_block().succeeds()
+    client.close().succeeds()
+    locks["closed"].end_block().succeeds()
+
+
+@scenario
 def lock_is_renewed_during_a_fenced_write(s: Stage) -> None:
     """A new revision of the holder's own key does not fail the write."""
     lock = s.client().lock("lock", LONG_TTL_MS).opened()

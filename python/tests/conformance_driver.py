@@ -202,6 +202,10 @@ class Commands:
 
     close_of_lease = close_of_lock
 
+    def end_block(self, claim: quorate.Lock | quorate.Lease) -> None:
+        with claim:
+            pass
+
     def get(self, client: quorate.Client, key: str, from_follower: bool = False) -> Message:
         entry = client.get_from_follower(key) if from_follower else client.get(key)
         return {"value": entry and entry.text, "revision": entry and str(entry.revision)}

@@ -373,7 +373,8 @@ export class Client implements AsyncDisposable {
 
   /**
    * Takes a lock in the order of arrival, and renews it until it is released. Locks are not reentrant. The signal ends
-   * only the wait, so it never takes a lock away from its holder.
+   * only the wait, so it never takes a lock away from its holder. The end of an `await using` block throws
+   * LockLostError if the lock was lost.
    *
    * @throws {ConditionFailedError} Others have held the lock for all of `wait`.
    * @throws {RejectedError} The request is invalid or forbidden, `w` is 0, or `maxStreams` is reached.

@@ -70,6 +70,14 @@ export interface Lock extends Renewed {
    * @throws {UnknownOutcomeError} The write may be applied, now or later.
    */
   write(operations: Iterable<Op>, options?: CallOptions): Promise<BatchResult>;
+
+  /**
+   * Ends an `await using` block: releases the lock, and reports a loss. A release by the closing client is no loss.
+   *
+   * @throws {LockLostError} The lock was lost before its release, and neither `write` nor this method has thrown that
+   *   yet. The effects of the block remain.
+   */
+  [Symbol.asyncDispose](): PromiseLike<void>;
 }
 
 /** One candidate of a leader election. */

@@ -219,6 +219,7 @@ function claimTarget(claim: Lock | Lease): Target {
     put: (command) => ("put" in claim ? claim.put(command.key, command.value) : putFenced(claim, command)),
     state: () => ({ held: claim.held, ended: claim.signal.aborted }),
     close: () => claim.release(),
+    end_block: () => claim[Symbol.asyncDispose](),
   };
 }
 

@@ -94,7 +94,7 @@ export class Claim implements Resource {
     return !this.signal.aborted && now() < this.#validUntil;
   }
 
-  /** Why the claim has ended before its holder released it, if it has. */
+  /** Why the claim was lost before its release, if it was. A release by the closing client is no loss. */
   get loss(): LockLostError | undefined {
     return this.#loss;
   }
@@ -135,7 +135,9 @@ export class Claim implements Resource {
       }
       this.#lose("its key was deleted or replaced");
     }
-    throw new LockLostError(`${this.key.description} is no longer held: take it again`, { cause: this.#loss });
+    const reason: unknown = this.#ended.signal.reason;
+    const cause = reason instanceof LockLostError ? reason : undefined;
+    throw new LockLostError(`${this.key.description} is no longer held: take it again`, { cause });
   }
 
   /** From now until `release`, closing the client does not delete the key, which would admit a second holder. */
@@ -211,8 +213,7 @@ export class Claim implements Resource {
   #release(deadline: number, reason?: Error): Promise<void> {
     this.#checkClock(); // reports a loss that nobody has noticed yet
     if (this.#state === "held") {
-      this.#loss = reason && this.#lossError(reason.message, reason);
-      this.#end("released");
+      this.#end("released", reason && this.#lossError(reason.message, reason));
     }
     this.#deletion ??= this.#delete(deadline);
     return this.#deletion;
@@ -292,7 +293,7 @@ export class Claim implements Resource {
     if (this.#state === "held") {
       this.#loss = this.#lossError(reason, cause);
       this.#calls.resources.delete(this);
-      this.#end("lost");
+      this.#end("lost", this.#loss);
       this.#calls.settings.warn(this.#loss);
     }
   }
@@ -301,12 +302,12 @@ export class Claim implements Resource {
     return new LockLostError(`${this.key.description} is lost: ${reason}`, { cause });
   }
 
-  #end(state: "lost" | "released"): void {
+  #end(state: "lost" | "released", reason: LockLostError | undefined): void {
     this.#state = state;
     clearTimeout(this.#expiry);
     clearTimeout(this.#taskLimit);
     clearInterval(this.#wakeUpCheck);
-    this.#ended.abort(this.#loss);
+    this.#ended.abort(reason);
     this.#stopped.abort(this.#ended.signal.reason);
   }
 }

@@ -1,6 +1,7 @@
 /** The application's view of a claim. */
 
 import { CALL, checkedValue, checkOptions, CONDITIONS } from "../arguments.js";
+import { LockLostError } from "../errors.js";
 import type { Lock } from "../handles.js";
 import type { Lease } from "../lease.js";
 import { newItem, Op } from "../operations.js";
@@ -48,10 +49,25 @@ class ClaimHandle {
 
 export class HeldLock extends ClaimHandle implements Lock {
   readonly token = this.claim.token;
+  #isLossThrown = false;
 
   async write(operations: Iterable<Op>, options: CallOptions = {}): Promise<BatchResult> {
     checkOptions(options, CALL);
-    return this.claim.write(Op.items(operations), callScope(options));
+    try {
+      return await this.claim.write(Op.items(operations), callScope(options));
+    } catch (error) {
+      this.#isLossThrown ||= error instanceof LockLostError && this.claim.loss !== undefined;
+      throw error;
+    }
+  }
+
+  /** If `write` has thrown the loss, a second error would wrap that one in a SuppressedError. */
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await this.release();
+    if (this.claim.loss && !this.#isLossThrown) {
+      this.#isLossThrown = true;
+      throw this.claim.loss;
+    }
   }
 }
 

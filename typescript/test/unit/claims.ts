@@ -30,6 +30,28 @@ test("a lock is lost after the machine has slept, although the monotonic clock s
   assert.ok(signal.reason instanceof LockLostError);
 });
 
+test("the end of a block does not wrap the LockLostError of a write", async (t) => {
+  await using node = await FakeNode.start();
+  const block = async (): Promise<void> => {
+    await using lock = await node.client().lock("k", { ttl: HOUR });
+    moveWallClock(t, HOUR);
+    await lock.write([Op.put("report", "done")]);
+  };
+  await assert.rejects(block(), LockLostError);
+});
+
+test("the end of a block that has lost its lock keeps the block's own error", async (t) => {
+  await using node = await FakeNode.start();
+  const own = new Error("own");
+  const block = async (): Promise<void> => {
+    await using lock = await node.client().lock("k", { ttl: HOUR });
+    moveWallClock(t, HOUR);
+    assert.equal(lock.held, false);
+    throw own;
+  };
+  await assert.rejects(block(), { name: "SuppressedError", suppressed: own });
+});
+
 test("a wall clock that is set back neither ends nor extends a lock", async (t) => {
   await using node = await FakeNode.start();
   const lock = await node.client().lock("k", { ttl: HOUR });

@@ -64,6 +64,7 @@ class Claim:
         self._failures = FailureLog(self._calls, f"renew {key}")
         self._renewals = Scope()
         self._loss: str | None = None  # why the key was lost before its release
+        self._is_loss_raised = False
         self._deletions = 0  # how many releases have begun to delete the key
         self._renewer: Background | None = None
         self._ended = self._runtime.latch()  # set when the renewals stop, or when an acquisition is undone
@@ -143,8 +144,9 @@ class Claim:
             await self._runtime.clean_up(self._finish_in_turn, cancelled=cancelled)
 
     def raise_if_lost(self) -> None:
-        """For the end of a task, after its release. Another holder may have run beside that task."""
-        if self._loss:
+        """For the end of a task, after its release. Another holder may have run beside that task. Raises once."""
+        if self._loss and not self._is_loss_raised:
+            self._is_loss_raised = True
             raise LockLostError(f"{self.key} was lost before its block ended: {self._loss}")
 
     def begin_task(self) -> None:

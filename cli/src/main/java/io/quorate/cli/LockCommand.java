@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.cli.job.Job;
 import io.quorate.client.FencedLock;
+import io.quorate.client.LockLostException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.call.ErrorCodes;
 import io.quorate.command.CommandException;
@@ -75,25 +76,33 @@ final class LockCommand extends WriteCommand {
   @Override
   protected int run(QuorateClient client, Terminal terminal)
       throws CommandException, InterruptedException {
+    int status = 0;
     try (Job job = new Job(command, ttl);
         FencedLock lock = acquire(client)) {
       Job.Outcome outcome =
           job.run(Map.of("QUORATE_FENCING_TOKEN", Long.toString(lock.token())), lock::remaining);
-      if (outcome instanceof Job.Exited exited) {
-        return exited.status();
+      if (outcome instanceof Job.Stopped stopped) {
+        String survivors = stopped.complete() ? "" : ", and whether it has left processes running";
+        throw new CommandException(ExitStatus.LOCK_LOST, describeLoss() + survivors);
       }
-      throw new CommandException(
-          ExitStatus.LOCK_LOST,
-          "the lock "
-              + Formats.escaped(name)
-              + " was lost while the command ran; check what it has done"
-              + (((Job.Stopped) outcome).complete()
-                  ? ""
-                  : ", and whether it has left processes running"));
+      status = ((Job.Exited) outcome).status();
+    } catch (LockLostException foundByRelease) {
+      if (status == 0) {
+        throw new CommandException(ExitStatus.LOCK_LOST, describeLoss());
+      }
+      // The command has failed by itself, and its status says how.
+      terminal.err().println("warning: " + describeLoss());
     } catch (IOException unstartable) {
       throw new CommandException(
           ExitStatus.CANNOT_RUN, Formats.escaped(String.valueOf(unstartable.getMessage())));
     }
+    return status;
+  }
+
+  private String describeLoss() {
+    return "the lock "
+        + Formats.escaped(name)
+        + " was lost while the command ran; check what it has done";
   }
 
   private FencedLock acquire(QuorateClient client) throws CommandException, InterruptedException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,11 @@ public final class FencedLock implements AutoCloseable {
 
   /** Whether the release has found the key deleted or replaced. */
   private volatile boolean lostBeforeRelease;
+
+  /** Whether an interrupted attempt of the release may itself have deleted the key. */
+  private volatile boolean deleteInDoubt;
+
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   FencedLock(LockCalls calls, Revision acquired, Validity validity, boolean acquiredInDoubt) {
     this.acquiredInDoubt = acquiredInDoubt;
@@ -176,11 +182,16 @@ public final class FencedLock implements AutoCloseable {
     return result;
   }
 
-  /** Throws if the lock has ended without a release, or its release has found that out. */
+  /** Throws if the lock was lost, or was abandoned because its task has not ended in time. */
   void checkNotLost() {
-    if (lostBeforeRelease || (!isHeld() && !releaser.isReleased())) {
+    if (wasLost() || (!isHeld() && !releaser.isReleased())) {
       throw lost();
     }
+  }
+
+  /** Whether the lock has ended before its holder or its client gave it up. */
+  private boolean wasLost() {
+    return lostBeforeRelease || releaser.isLost();
   }
 
   private LockLostException lost() {
@@ -220,17 +231,37 @@ public final class FencedLock implements AutoCloseable {
 
   /**
    * Releases the lock, even on an interrupted thread. If the cluster cannot be reached, the lock
-   * expires by itself.
+   * expires by itself. Unlike {@link #close}, this method reports no loss.
    */
-  @Override
-  public void close() {
+  public void release() {
     releaser.release();
   }
 
+  /**
+   * Ends the work under the lock: {@linkplain #release releases} the lock, and reports a loss. A
+   * release by {@link QuorateClient#close} is no loss.
+   *
+   * @throws LockLostException from the first call only, if the lock was lost before its release.
+   *     Another holder may then have run at the same time. The effects of the work remain
+   */
+  @Override
+  public void close() {
+    release();
+    if (!closed.getAndSet(true) && wasLost()) {
+      throw new LockLostException(
+          "the lock " + claim.name() + " was lost before its release; check the work done under it");
+    }
+  }
+
   private void delete() {
-    if (!calls.release(revision)) {
-      lostBeforeRelease = true;
-      warnings.add("is lost: its key was deleted or replaced before the release");
+    try {
+      if (!calls.release(revision) && !deleteInDoubt) {
+        lostBeforeRelease = true;
+        warnings.add("is lost: its key was deleted or replaced before the release");
+      }
+    } catch (UnknownOutcomeException undecided) {
+      deleteInDoubt = true;
+      throw undecided;
     }
   }
 }

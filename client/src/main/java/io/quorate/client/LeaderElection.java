@@ -118,9 +118,14 @@ public final class LeaderElection implements AutoCloseable {
 
   /** Returns false after a failure that may pass. */
   private boolean runTerm() {
-    try (FencedLock lock = client.tryLock(name, value, ttl, Locks.FOREVER, quorum).orElseThrow()) {
-      warnings.onSuccess();
-      return taskThread.beginTerm(lock) && lead(lock);
+    try {
+      FencedLock lock = client.tryLock(name, value, ttl, Locks.FOREVER, quorum).orElseThrow();
+      try {
+        warnings.onSuccess();
+        return taskThread.beginTerm(lock) && lead(lock);
+      } finally {
+        lock.release(); // a loss only ends the term
+      }
     } catch (InterruptedException stopped) {
       return false;
     } catch (UnavailableException | RejectedException failure) {

@@ -168,7 +168,7 @@ final class Locks {
       throw interrupted;
     } finally {
       thread.endTerm();
-      lock.close();
+      lock.release();
       thread.end();
       tasks.remove(thread);
       afterTask();

@@ -533,7 +533,7 @@ public final class QuorateClient implements AutoCloseable {
 
   /**
    * Waits until it has taken a lock. Waiters get it in the order of their arrival. To limit the
-   * wait, use {@link #tryLock}.
+   * wait, use {@link #tryLock}. {@linkplain FencedLock#close Closing} the lock reports a loss.
    *
    * @param name the key that represents the lock
    * @param ttl how long the lock outlasts a holder that has failed; longer than a failover, such as

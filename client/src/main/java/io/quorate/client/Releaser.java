@@ -51,6 +51,11 @@ final class Releaser {
     return released;
   }
 
+  /** Whether the validity has ended before the holder resigned. */
+  boolean isLost() {
+    return validity.hasEnded() && !resigned;
+  }
+
   /** Runs an action when the validity ends. */
   void whenEnded(Runnable action) {
     validity.whenEnded(action);

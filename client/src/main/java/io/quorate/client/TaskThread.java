@@ -137,7 +137,7 @@ final class TaskThread {
   private void releaseAfterExit() {
     FencedLock last = currentLock();
     if (last != null) {
-      last.close();
+      last.release();
     }
     ended.countDown();
   }

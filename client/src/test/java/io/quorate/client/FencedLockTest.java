@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FencedLockTest extends AgainstFakeNode {
   private static final String ABSENT = "{'detail':'absent','code':'no_such_key'}";
 
+  private static final String CHANGED = "{'detail':'changed','outcome':'not_applied'}";
+
   private static final Duration HOUR = Duration.ofHours(1);
 
   @ParameterizedTest
@@ -45,8 +47,50 @@ final class FencedLockTest extends AgainstFakeNode {
     assertThatThrownBy(() -> lock.write(Operation.delete("k")))
         .isInstanceOf(LockLostException.class);
     assertThat(lock.ended()).isDone();
-    lock.close();
+    assertThatThrownBy(lock::close).isInstanceOf(LockLostException.class);
     assertThat(node.requests()).as("the other client's lock is not deleted").hasSize(4);
+  }
+
+  @Test
+  void lossDoesNotHideTheExceptionOfTheWork() {
+    IllegalStateException own = new IllegalStateException();
+    FencedLock.Task<Boolean, RuntimeException> work =
+        lock -> {
+          throw own;
+        };
+    node.when(request -> request.target().contains("wait="), 200, FakeNode.WRITTEN);
+    node.when(request -> !request.header("If-Match").isEmpty(), 412, CHANGED);
+    node.then(404, ABSENT);
+    assertThatThrownBy(() -> client.withLock("name", HOUR, work)).isSameAs(own);
+    assertThatThrownBy(
+            () -> {
+              try (FencedLock lock = client.lock("name", HOUR)) {
+                work.run(lock);
+              }
+            })
+        .isSameAs(own);
+    assertThat(own.getSuppressed()).singleElement().isInstanceOf(LockLostException.class);
+  }
+
+  @Test
+  void keyThatAnInterruptedReleaseHasDeletedIsNoLoss() throws InterruptedException {
+    node.then(200, FakeNode.WRITTEN).then(412, CHANGED).then(404, ABSENT);
+    FencedLock lock = client.lock("name", HOUR);
+    Thread holder = Thread.currentThread();
+    AtomicBoolean deleted = new AtomicBoolean();
+    node.when(
+        request -> {
+          boolean first = !deleted.getAndSet(true);
+          if (first) {
+            holder.interrupt();
+          }
+          return first;
+        },
+        FakeNode.HANG_UP,
+        "");
+    lock.close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(node.requests()).as("the grant, two deletes and a read").hasSize(4);
   }
 
   @Test

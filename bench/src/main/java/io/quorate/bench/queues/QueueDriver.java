@@ -1,6 +1,7 @@
 package io.quorate.bench.queues;
 
 import io.quorate.client.FencedLock;
+import io.quorate.client.LockLostException;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
@@ -96,9 +97,8 @@ public final class QueueDriver {
     List<String> outcomes = new ArrayList<>();
     try (FencedLock lock = client.lock(prefix + UUID.randomUUID(), LOCK_TTL)) {
       outcomes.addAll(repeat(() -> lock.write(Operation.put(prefix + "fenced", value)), length));
-      if (!lock.isHeld()) {
-        outcomes.add("lock_lost");
-      }
+    } catch (LockLostException lost) {
+      outcomes.add("lock_lost");
     } catch (QuorateException failure) {
       outcomes.add(name(failure));
     }

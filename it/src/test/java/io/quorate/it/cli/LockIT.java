@@ -82,6 +82,15 @@ final class LockIT {
     assertThat(holder.waitFor()).isEqualTo(status);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 6", "42, 42"})
+  void lossThatOnlyTheReleaseFindsFailsAJobThatHasSucceeded(int ownStatus, int status) {
+    String job = "sh -c 'quorate put job rival; exit " + ownStatus + "'";
+    assertThat(quorate.status("quorate lock --ttl 1h job " + job + " 2>errors")).isEqualTo(status);
+    assertThat(directory.resolve("errors")).content().containsOnlyOnce("lost");
+    assertThat(quorate.output("quorate get job")).startsWith("rival");
+  }
+
   @Test
   void jobGetsEachSignalOnceAndDecidesTheStatus() throws Exception {
     Process holder =

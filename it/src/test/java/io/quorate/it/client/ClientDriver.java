@@ -59,7 +59,7 @@ interface ClientDriver extends AutoCloseable {
           case "lock" -> lock(key, Duration.ofSeconds(Long.parseLong(value)));
           case "fenced" -> held(key).write(Operation.put(value, "")).revision().toString();
           default -> {
-            held(key).close();
+            held(key).release();
             yield "released";
           }
         };

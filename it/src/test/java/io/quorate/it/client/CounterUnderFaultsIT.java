@@ -151,8 +151,8 @@ final class CounterUnderFaultsIT {
           Operation.delete("shared/holder-" + (lock.token() + 1) % 5));
       fenced.incrementAndGet();
       assertThat(lock.token()).isGreaterThan(lastToken);
-    } catch (LockLostException notApplied) {
-      // Not counted.
+    } catch (LockLostException lost) {
+      // A refused write is not counted. One that was applied before the loss has been counted.
     }
   }
 }

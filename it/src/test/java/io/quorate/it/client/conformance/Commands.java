@@ -51,6 +51,7 @@ final class Commands {
     return switch (text(command, "op")) {
       case "open" -> keep(command, open(command));
       case "close" -> close(target(command));
+      case "end_block" -> endBlock(target(command));
       case "get" -> get(client(command), key, command.path("from_follower").asBoolean());
       case "put" -> Messages.object().put("revision", put(command).revision().toString());
       case "increment" -> increment(client(command), key, command.path("amount").asLong());
@@ -119,7 +120,16 @@ final class Commands {
   }
 
   private static JsonNode close(AutoCloseable object) throws Exception {
-    object.close();
+    if (object instanceof FencedLock lock) {
+      lock.release();
+    } else {
+      object.close();
+    }
+    return Messages.object();
+  }
+
+  private static JsonNode endBlock(AutoCloseable claim) throws Exception {
+    claim.close();
     return Messages.object();
   }
 
