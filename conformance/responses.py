@@ -81,4 +81,5 @@ def proxy_page(status: int) -> Response:
 
 PROXY_JSON = Response(200, {"content-type": "application/json"}, b'{"status":"maintenance"}')
 GATEWAY_NOT_FOUND = _problem(404, "no route matches this path")
+GATEWAY_TOO_LARGE = _problem(413, "the payload exceeds the limit of this route")
 GATEWAY_UNAVAILABLE = _problem(503, "the upstream connection was reset")

@@ -8,7 +8,7 @@ from dataclasses import replace
 from .. import responses
 from ..checks import expect, expect_equal
 from ..messages import Response
-from ..rules import ALWAYS, DisconnectError, Exchange, is_read, is_status, is_write
+from ..rules import ALWAYS, DisconnectError, Exchange, is_read, is_status, is_write, lose_response, replace_response
 from ..stage import Stage, scenario
 
 
@@ -60,6 +60,32 @@ def proxy_forbids_a_read(s: Stage) -> None:
     """A proxy's 403 rejects the call without waiting for its timeout."""
     s.a.on(is_read, responses.proxy_page(403), ALWAYS)
     s.client().get("k").fails_with("rejected")
+
+
+@scenario
+def proxy_limits_the_size_of_a_write(s: Stage) -> None:
+    """No node has received the write, so it is rejected. The error has no code, which only a node names."""
+    client = s.client()
+    for refusal in (*map(responses.proxy_page, (413, 414, 431)), responses.GATEWAY_TOO_LARGE):
+        limit = s.a.on(is_write, refusal, ALWAYS)
+        reply = client.put("k", "v").reply()
+        expect_equal((reply.get("error"), reply.get("code")), ("rejected", None))
+        limit.end()
+
+
+@scenario
+def proxy_limits_the_size_of_a_write_in_doubt(s: Stage) -> None:
+    """A proxy's 413 for the retry says nothing about the first attempt, so the outcome is unknown."""
+    s.a.on(is_write, lose_response)
+    s.a.on(is_write, responses.proxy_page(413), ALWAYS)
+    s.client().put("k", "v").fails_with("unknown_outcome")
+
+
+@scenario
+def proxy_forbids_a_confirmation(s: Stage) -> None:
+    """A firewall may replace a node's response with 403, so the outcome is unknown."""
+    s.a.on(is_write, replace_response(responses.proxy_page(403)), ALWAYS)
+    s.client().put("k", "v").fails_with("unknown_outcome")
 
 
 @scenario

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from .. import responses
 from ..checks import expect, expect_equal
 from ..driver import Message
-from ..messages import Request
+from ..messages import Request, Response
 from ..rules import ALWAYS, Exchange, is_write, lose_response
 from ..stage import Stage, scenario
 
@@ -53,13 +53,23 @@ def groups_grow_when_they_are_escaped(s: Stage) -> None:
     expect_equal(s.store.get("11/b"), value)
 
 
-@scenario
-def groups_meet_a_lower_limit(s: Stage) -> None:
-    """After a 413, the client sends smaller requests. Only a group that is too large by itself fails."""
-    s.a.on(lambda request: len(request.body) > 1024, responses.TOO_LARGE, ALWAYS)
+def expect_groups_to_shrink(s: Stage, refusal: Response) -> None:
+    s.a.on(lambda request: len(request.body) > 1024, refusal, ALWAYS)
     groups = [*pairs(10), [put("large/a", "v" * 1024), put("large/b")], [put("last")]]
     expect_equal(outcomes(s, groups), ["applied"] * 10 + ["rejected", "applied"])
     expect_equal([s.store.get(key) for key in ("9/b", "large/b", "last")], ["v", None, "v"])
+
+
+@scenario
+def groups_meet_a_lower_limit(s: Stage) -> None:
+    """After a 413, the client sends smaller requests. Only a group that is too large by itself fails."""
+    expect_groups_to_shrink(s, responses.TOO_LARGE)
+
+
+@scenario
+def groups_meet_the_limit_of_a_proxy(s: Stage) -> None:
+    """A proxy's 413 makes the client send smaller requests, as a node's does."""
+    expect_groups_to_shrink(s, responses.proxy_page(413))
 
 
 @scenario

@@ -63,6 +63,13 @@ export class RejectedError extends NotAppliedError {
   }
 }
 
+/**
+ * A proxy has refused the request for its size. Programs see a RejectedError without a `code`.
+ *
+ * @internal
+ */
+export class ProxyLimitError extends RejectedError {}
+
 /** No leader or no quorum was found in time, or the client is closed. */
 export class UnavailableError extends NotAppliedError {
   static {

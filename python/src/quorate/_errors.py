@@ -45,6 +45,8 @@ class ConditionFailedError(NotAppliedError):
 class RejectedError(NotAppliedError):
     """The request is invalid, forbidden or too large."""
 
+    _exceeds_proxy_limit = False  # only a node names a `code`
+
 
 class UnavailableError(NotAppliedError):
     """No leader or no quorum was found in time."""

@@ -12,6 +12,7 @@ import type { Quorum } from "../options.js";
 import { encodeUtf8 } from "../text.js";
 import { Revision, type WriteResult } from "../values.js";
 import { type Item, itemToJson } from "./item.js";
+import { isTooLarge } from "./refusals.js";
 import { encodedBatchRequest } from "./requests.js";
 import type { Scope } from "./scope.js";
 import type { Store } from "./store.js";
@@ -19,13 +20,12 @@ import type { Store } from "./store.js";
 const MAX_ITEMS = 1000;
 const MAX_BYTES = 512 * 1024; // half of what a node, or nginx, accepts by default
 
-/** The refusals that one group can cause, besides a failed condition. */
+/** The refusals that one group can cause, besides its size and its conditions. */
 const GROUP_CODES = [
   "bad_request",
   "lease_conflict",
   "not_a_number",
   "overflow",
-  "too_large",
   "too_many_leased_keys",
   "uri_too_long",
 ];
@@ -144,14 +144,14 @@ export class GroupWriter {
   }
 
   #onFailure(batch: readonly Group[], error: QuorateError): void {
-    const isRefusal = error instanceof RejectedError && GROUP_CODES.includes(error.code ?? "");
+    const isRefusal = isTooLarge(error) || (error instanceof RejectedError && GROUP_CODES.includes(error.code ?? ""));
     if (!isRefusal && !(error instanceof ConditionFailedError)) {
       this.#stop(batch, error);
     } else if (batch.length === 1) {
       this.#failures.set(this.#next, error);
     } else {
       this.#maxGroups = Math.floor(batch.length / 2);
-      if (error.code === "too_large") {
+      if (isTooLarge(error)) {
         this.#maxBytes = batch.reduce((sum, { bytes }) => sum + bytes, 0) / 2;
       }
     }

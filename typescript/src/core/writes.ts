@@ -1,6 +1,6 @@
 /** Applies a write at most once, and decides what is known about its outcome. */
 
-import { codeOf, ConditionFailedError, RejectedError } from "../errors.js";
+import { codeOf, ConditionFailedError, ProxyLimitError, RejectedError } from "../errors.js";
 import type { Json } from "../json.js";
 import { randomId } from "../text.js";
 import { type Item, needsRevision } from "./item.js";
@@ -62,7 +62,7 @@ export class Write {
     }
   }
 
-  /** A node has reported that the latest attempt was not applied. */
+  /** A response has proved that the latest attempt was not applied. */
   onNotApplied(): void {
     this.#attemptsInDoubt--;
   }
@@ -99,9 +99,9 @@ export class Write {
     }
     if (this.#mayResend) {
       // A hidden first attempt may be applied. A leader that judges the write would have replayed that attempt,
-      // but a 5xx may come before the leader looks for one.
+      // but a 5xx may come before the leader looks for one. A proxy's limit has stopped that attempt too.
       const isVerdict = error instanceof ConditionFailedError || error instanceof RejectedError;
-      return isVerdict && Number(error.problem.status) < 500;
+      return error instanceof ProxyLimitError || (isVerdict && Number(error.problem.status) < 500);
     }
     return true;
   }

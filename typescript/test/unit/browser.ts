@@ -34,6 +34,11 @@ test("if fetch may have resent a write, only the leader's verdict proves that it
   await assert.rejects(client.put("k", "v"), UnknownOutcomeError);
 });
 
+test("if fetch may have resent a write, a proxy's limit has stopped both attempts", async () => {
+  await using node = await FakeNode.start(({ response }) => response.writeHead(413).end());
+  await assert.rejects(clientOfPage(node).put("k", "v"), RejectedError);
+});
+
 test("if fetch may resend, no write goes without an idempotency key", async () => {
   await using node = await FakeNode.start();
   node.respond = (exchange) =>

@@ -8,17 +8,15 @@ from typing import NamedTuple
 from .._errors import ConditionFailedError, GroupsFailedError, QuorateError, RejectedError, UnavailableError
 from .._operations import Op, Quorum
 from .._values import Revision, WriteResult
+from .refusals import is_too_large
 from .requests import encode_items, encoded_batch_request
 from .store import Store
 
 MAX_ITEMS = 1000
 MAX_BYTES = 512 * 1024  # half of what a node, or nginx, accepts by default
 
-# The refusals that one group can cause, besides a failed condition.
-GROUP_CODES = (
-    *("bad_request", "lease_conflict", "not_a_number", "overflow"),
-    *("too_large", "too_many_leased_keys", "uri_too_long"),
-)
+# The refusals that one group can cause, besides its size and its conditions.
+GROUP_CODES = ("bad_request", "lease_conflict", "not_a_number", "overflow", "too_many_leased_keys", "uri_too_long")
 
 
 class _Group(NamedTuple):
@@ -104,14 +102,14 @@ class GroupWriter:
         self._max_groups = min(2 * self._max_groups, MAX_ITEMS)
 
     def _on_failure(self, batch: list[_Group], error: QuorateError) -> None:
-        is_refusal = isinstance(error, RejectedError) and error.code in GROUP_CODES
+        is_refusal = is_too_large(error) or (isinstance(error, RejectedError) and error.code in GROUP_CODES)
         if not is_refusal and not isinstance(error, ConditionFailedError):
             self._stop(batch, error)
         elif len(batch) == 1:
             self._failures[self._next] = error.with_traceback(None)  # its frames would keep the request in memory
         else:
             self._max_groups = len(batch) // 2
-            if error.code == "too_large":
+            if is_too_large(error):
                 self._max_bytes = sum(len(group.encoded) for group in batch) // 2
 
     def _stop(self, batch: list[_Group], error: QuorateError) -> None:

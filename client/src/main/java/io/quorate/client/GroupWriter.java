@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.call.Item;
 import io.quorate.client.http.Request;
 import java.util.ArrayList;
@@ -19,14 +20,13 @@ final class GroupWriter {
   /** Half of what a node, or nginx, accepts by default. */
   private static final int MAX_BYTES = 512 << 10;
 
-  /** The codes of refusals that one group can cause, besides a failed condition. */
+  /** The codes of refusals that one group can cause, besides its size and its conditions. */
   private static final Set<String> GROUP_CODES =
       Set.of(
           "bad_request",
           "lease_conflict",
           "not_a_number",
           "overflow",
-          "too_large",
           "too_many_leased_keys",
           "uri_too_long");
 
@@ -137,8 +137,12 @@ final class GroupWriter {
 
   private void onFailure(List<Group> batch, QuorateException failure) {
     String code = failure.code().orElse("");
+    boolean tooLarge =
+        failure instanceof RejectedException refusal
+            && (code.equals("too_large") || DecodedResponse.exceedsProxyLimit(refusal));
     boolean causedByGroup =
-        failure instanceof ConditionFailedException
+        tooLarge
+            || failure instanceof ConditionFailedException
             || (failure instanceof RejectedException && GROUP_CODES.contains(code));
     if (!causedByGroup) {
       stop(batch, failure);
@@ -146,7 +150,7 @@ final class GroupWriter {
       failures.put(next++, failure);
     } else {
       maxGroups = batch.size() / 2;
-      if (code.equals("too_large")) {
+      if (tooLarge) {
         maxBytes = batch.stream().mapToLong(Group::bytes).sum() / 2;
       }
     }

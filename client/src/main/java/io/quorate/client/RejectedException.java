@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** A node has refused the request, and would do so again. */
+/** A node or a proxy has refused the request, and would do so again. */
 public final class RejectedException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Responses that come from a proxy instead of a node. */
@@ -69,12 +70,14 @@ final class ForeignResponseTest extends AgainstFakeNode {
     assertThat(client.get("k")).isPresent();
   }
 
-  @Test
-  void refusalOfAProxyIsNotRepeated() {
-    node.then(413, "text/html", "too large");
+  @ParameterizedTest
+  @CsvSource({"403, UnknownOutcomeException", "413, RejectedException"})
+  void refusalOfAProxyIsNotRepeated(int status, String outcome) {
+    node.then(status, "text/html", "refused");
     assertThatThrownBy(() -> client.put("k", "v"))
-        .isInstanceOf(UnknownOutcomeException.class)
-        .hasMessageContaining("413");
+        .hasMessageContaining("status " + status)
+        .extracting(failure -> failure.getClass().getSimpleName())
+        .isEqualTo(outcome);
     assertThat(node.requests()).hasSize(1);
   }
 

@@ -18,6 +18,22 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   /** A proxy's statuses that every further attempt would get, too. */
   private static final Set<Integer> PROXY_REFUSALS = Set.of(400, 401, 403, 407, 413, 414, 431);
 
+  /** The statuses for a body, a URL or headers above a limit. */
+  private static final Set<Integer> SIZE_REFUSALS = Set.of(413, 414, 431);
+
+  /** Whether a refusal is a proxy's, for the size of the request. Only a node names a code. */
+  public static boolean exceedsProxyLimit(RejectedException refusal) {
+    return refusal.code().isEmpty() && SIZE_REFUSALS.contains(refusal.status());
+  }
+
+  /**
+   * Whether a proxy has refused the request for its size, so that no node has received all of it.
+   * Any other refusal, such as a firewall's 403, may replace a node's confirmation.
+   */
+  boolean exceedsProxyLimit() {
+    return !fromNode && SIZE_REFUSALS.contains(status());
+  }
+
   public int status() {
     return raw.status();
   }
@@ -51,6 +67,11 @@ public record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
   }
 
   public String describe() {
+    if (exceedsProxyLimit()) {
+      return "the request is too large for a proxy (status "
+          + status()
+          + "); send less at once, or raise the proxy's limit";
+    }
     return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
   }
 }

@@ -291,7 +291,7 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
       return null;
     }
     boolean isFinal = attempts.accept(response);
-    if (!refused) {
+    if (!refused && !response.exceedsProxyLimit()) {
       doubt(response.describe(), response.code());
     }
     if (isFinal) {
@@ -352,7 +352,8 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     }
     return inDoubt
         ? unknown(
-            (response.fromNode() ? "a retry was refused: " : "") + response.describe(),
+            (response.fromNode() || response.exceedsProxyLimit() ? "a retry was refused: " : "")
+                + response.describe(),
             response.code())
         : response.rejected();
   }
