@@ -149,8 +149,13 @@ public final class AsyncClient {
    */
   public CompletableFuture<List<WriteResult>> writeGroups(
       List<List<Operation>> groups, Quorum quorum) {
-    List<List<Operation>> copy = groups.stream().map(List::copyOf).toList();
-    return dispatcher.submitJob(/* keys= */ null, () -> client.writeGroups(copy, quorum));
+    GroupWriter writer;
+    try {
+      writer = new GroupWriter(client, groups, quorum);
+    } catch (RuntimeException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+    return writer.start(dispatcher);
   }
 
   /** As {@link QuorateClient#snapshot(OutputStream)}. */

@@ -1,6 +1,8 @@
 package io.quorate.client;
 
 import io.quorate.client.call.DecodedResponse;
+import io.quorate.client.call.Dispatcher;
+import io.quorate.client.call.Failures;
 import io.quorate.client.call.Item;
 import io.quorate.client.http.Request;
 import java.util.ArrayList;
@@ -9,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * One call of {@link QuorateClient#writeGroups}: packs consecutive groups into batches, and sends
@@ -52,6 +56,9 @@ final class GroupWriter {
 
   private long maxBytes = MAX_BYTES;
 
+  /** When the cluster last applied or refused a batch. */
+  private long servedNanos = System.nanoTime();
+
   /** Checks and copies all groups, so that a wrong argument writes nothing. */
   GroupWriter(QuorateClient client, List<List<Operation>> given, Quorum quorum) {
     this.client = client;
@@ -74,7 +81,44 @@ final class GroupWriter {
   }
 
   List<WriteResult> run() {
+    return runUntil(() -> false);
+  }
+
+  /** Runs as a job, in place of {@link #run}. Blocks while too many bytes are open. */
+  CompletableFuture<List<WriteResult>> start(Dispatcher dispatcher) {
+    CompletableFuture<List<WriteResult>> result = new CompletableFuture<>();
+    long bytes = groups.stream().mapToLong(Group::bytes).sum();
+    // A callback that blocks can delay the cancellation of the job, so the job also polls.
+    var job = dispatcher.submitWrites(bytes, () -> servedNanos, () -> runUntil(result::isDone));
+    job.whenComplete(
+        (written, failure) -> {
+          if (failure == null) {
+            result.complete(written);
+          } else {
+            result.completeExceptionally(outcomeOfJob(failure));
+          }
+        });
+    result.whenComplete((written, failure) -> job.cancel(false));
+    return result;
+  }
+
+  /** Only the dispatcher ends a job with a {@link QuorateException}, which holds for each group. */
+  private Throwable outcomeOfJob(Throwable failure) {
+    if (!(failure instanceof QuorateException reason) || groups.isEmpty()) {
+      return failure;
+    }
+    SortedMap<Integer, QuorateException> all = new TreeMap<>();
+    for (int index = 0; index < groups.size(); index++) {
+      all.put(index, reason);
+    }
+    return new GroupsFailedException(new TreeMap<>(), all);
+  }
+
+  private List<WriteResult> runUntil(BooleanSupplier cancelled) {
     while (next < groups.size()) {
+      if (cancelled.getAsBoolean()) {
+        throw Failures.interrupted();
+      }
       List<Group> batch = nextBatch();
       try {
         onApplied(batch, send(batch));
@@ -126,6 +170,7 @@ final class GroupWriter {
 
   /** The writes of a batch have consecutive versions, which end with that of its result. */
   private void onApplied(List<Group> batch, WriteResult result) {
+    servedNanos = System.nanoTime();
     long version = result.revision().version() - batch.stream().mapToLong(Group::writes).sum();
     for (Group group : batch) {
       version += group.writes();
@@ -136,6 +181,9 @@ final class GroupWriter {
   }
 
   private void onFailure(List<Group> batch, QuorateException failure) {
+    if (failure instanceof ConditionFailedException || failure instanceof RejectedException) {
+      servedNanos = System.nanoTime();
+    }
     String code = failure.code().orElse("");
     boolean tooLarge =
         failure instanceof RejectedException refusal

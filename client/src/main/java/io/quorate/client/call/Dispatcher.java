@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -250,6 +251,24 @@ public final class Dispatcher {
     return startJob(keys, caller.withContext(job), /* hasFunction= */ false);
   }
 
+  /**
+   * As {@link #submitJob}, for a method that keeps this many bytes to write them to any keys.
+   *
+   * @param servedNanos when the cluster last served a request of the job; read after its end
+   */
+  public <T> CompletableFuture<T> submitWrites(
+      long bytes, LongSupplier servedNanos, Callable<T> job) {
+    Callable<T> inContext = caller.withContext(job);
+    return start(
+        /* keys= */ null,
+        bytes,
+        (running, origin) -> {
+          JobTask<T> task = new JobTask<>(running, inContext, /* hasFunction= */ false, origin);
+          task.servedNanos = servedNanos;
+          return task;
+        });
+  }
+
   /** As {@link #submitJob}, for a method that runs a function of the application. */
   public <T> CompletableFuture<T> submitFunction(@Nullable List<String> keys, Callable<T> job) {
     return startJob(keys, caller.withContext(job), /* hasFunction= */ true);
@@ -261,7 +280,7 @@ public final class Dispatcher {
   }
 
   private <T> CompletableFuture<T> start(
-      @Nullable List<String> keys, int bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
+      @Nullable List<String> keys, long bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
     boolean writes = keys == null || !keys.isEmpty();
     int depth = JobTask.callerDepth();
     if (depth > JobTask.MAX_DEPTH) {
@@ -272,7 +291,7 @@ public final class Dispatcher {
                   + " levels deep; use the blocking calls inside their functions"));
     }
     Semaphore budget = depth > 0 ? nestedBudgets[depth - 1] : writes ? writeBudget : readBudget;
-    int cost = CALL_BYTES + Math.min(bytes, BUDGET_BYTES - CALL_BYTES);
+    int cost = CALL_BYTES + (int) Math.min(bytes, BUDGET_BYTES - CALL_BYTES);
     try {
       // Every holder of the budget ends by its timeout, so this wait needs none.
       if (budget.hasQueuedThreads() || !budget.tryAcquire(cost)) {

@@ -4,6 +4,7 @@ import io.quorate.client.thread.Callbacks;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ final class JobTask<T> extends Task<T> {
   static final int MAX_DEPTH = 16;
 
   private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
+
+  /** When the cluster last served a request of the job. Null unless the job reports that. */
+  @Nullable LongSupplier servedNanos;
 
   private final Callable<T> job;
   private final int depth;
@@ -97,9 +101,12 @@ final class JobTask<T> extends Task<T> {
     stop();
     if (aborted) {
       scheduler.callbacks.execute(() -> discard(value));
-    } else {
-      scheduler.finish(this, value, failure);
+      return;
     }
+    if (servedNanos != null) {
+      scheduler.onServed(this, servedNanos.getAsLong());
+    }
+    scheduler.finish(this, value, failure);
   }
 
   private void run() {

@@ -1,5 +1,6 @@
 package io.quorate.client.call;
 
+import io.quorate.client.GroupsFailedException;
 import io.quorate.client.QuorateException;
 import io.quorate.client.RejectedException;
 import io.quorate.client.UnavailableException;
@@ -240,6 +241,15 @@ final class Scheduler {
     }
   }
 
+  /** The tasks that wait for this one count their timeouts from then, even if it fails. */
+  void onServed(JobTask<?> task, long servedNanos) {
+    task.deferTimeout(servedNanos);
+    GroupState group = stateOf(task.group);
+    if (servedNanos - group.progressNanos > 0) {
+      group.progressNanos = servedNanos;
+    }
+  }
+
   /** Ends a task with a value or a failure, and starts those that have waited for it. */
   <T> void finish(Task<T> task, @Nullable T value, @Nullable Throwable failure) {
     if (task.origin == Task.Origin.LIST) {
@@ -257,8 +267,11 @@ final class Scheduler {
       startReady();
       return;
     }
+    // Failed groups may stand for an outage, in which no waiting task gets a new timeout.
     boolean served =
-        !(failure instanceof UnavailableException || failure instanceof UnknownOutcomeException);
+        !(failure instanceof UnavailableException
+            || failure instanceof UnknownOutcomeException
+            || failure instanceof GroupsFailedException);
     long progressNanos = served ? System.nanoTime() : task.startNanos;
     if (task.order != null) {
       task.order.leave(progressNanos, this::admit);
