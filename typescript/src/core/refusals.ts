@@ -1,6 +1,13 @@
 /** Turns a response without a result into an error. An UnavailableError means that another attempt may succeed. */
 
-import { ConditionFailedError, HistoryGoneError, ProxyLimitError, QuorateError, RejectedError, UnavailableError } from "../errors.js";
+import {
+  ConditionFailedError,
+  HistoryGoneError,
+  ProxyLimitError,
+  QuorateError,
+  RejectedError,
+  UnavailableError,
+} from "../errors.js";
 import type { Reply } from "./sender.js";
 import type { Write } from "./writes.js";
 

@@ -249,7 +249,9 @@ public final class FencedLock implements AutoCloseable {
     release();
     if (!closed.getAndSet(true) && wasLost()) {
       throw new LockLostException(
-          "the lock " + claim.name() + " was lost before its release; check the work done under it");
+          "the lock "
+              + claim.name()
+              + " was lost before its release; check the work done under it");
     }
   }
 

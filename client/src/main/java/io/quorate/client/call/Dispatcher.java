@@ -280,7 +280,9 @@ public final class Dispatcher {
   }
 
   private <T> CompletableFuture<T> start(
-      @Nullable List<String> keys, long bytes, BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
+      @Nullable List<String> keys,
+      long bytes,
+      BiFunction<Scheduler, Task.Origin, Task<T>> factory) {
     boolean writes = keys == null || !keys.isEmpty();
     int depth = JobTask.callerDepth();
     if (depth > JobTask.MAX_DEPTH) {
