@@ -25,9 +25,9 @@ public final class ClientRequests {
   }
 
   /**
-   * Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. If the
-   * write has to wait for a leader or the log, no later write with the same quorum overtakes it. If
-   * it waits for its turn, no later write of its keys or its connection does.
+   * Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. No
+   * later write of the same connection overtakes the write, except a renewal. If the write waits
+   * for its turn, no later write of its keys does either.
    */
   public void propose(WriteRequest request, long nowNanos) {
     failStop.enter();

@@ -72,7 +72,7 @@ final class BackPressure {
    * revocation does. With {@code w=0}, only a PATCH counts: nothing would slow down the others.
    */
   private static boolean keepsOrFreesLock(WriteRequest request) {
-    if (!request.anyChange(change -> !change.isRenewal())) {
+    if (request.isRenewal()) {
       return true;
     }
     return !request.skipsLog()

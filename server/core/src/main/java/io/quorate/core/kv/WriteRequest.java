@@ -149,6 +149,11 @@ public record WriteRequest(
     return Receipt.itemBytes(sums, skippedItems().size(), idempotency.itemDigests());
   }
 
+  /** Whether the request only renews keys. */
+  public boolean isRenewal() {
+    return !anyChange(change -> !change.isRenewal());
+  }
+
   /** Whether the request is small, and only renews or deletes keys, as a lock's holder does. */
   public boolean isRenewalOrDelete() {
     return sizeBytes() <= SMALL_BYTES && !anyChange(Change::setsValue);

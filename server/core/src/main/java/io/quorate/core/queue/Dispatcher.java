@@ -184,7 +184,7 @@ final class Dispatcher {
    * @param urgent whether the request frees a lock, whatever it looks like
    */
   void offer(WriteRequest request, boolean urgent, long nowNanos) {
-    if (availability.mustWait(request, nowNanos)) {
+    if (availability.mustWait(request, nowNanos) || queued.isBehindHeld(request)) {
       var write = new QueuedWrite(request);
       if (fits(write, queued.refusal(write))) {
         queued.moveTo(write, State.HELD);

@@ -40,7 +40,7 @@ public sealed class QueuedWrite permits WaitingWrite {
 
   enum State {
     NEW,
-    /** Waits for a leader, behind the earlier writes with the same quorum. */
+    /** Waits for a leader, or behind such a write of its connection. */
     HELD,
     /** Waits for capacity on the links or in the log, or behind such a write of its connection. */
     THROTTLED,

@@ -16,7 +16,6 @@ import io.quorate.core.state.RequestBudget;
 import io.quorate.core.state.RequestBudget.Account;
 import io.quorate.core.store.Store;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The contents of the {@link WriteQueue}, with their indexes and their share of the budget. */
 final class QueuedWrites {
-
-  /** What a held write may wait for. */
-  private record Quorum(int followers, int zones) {}
 
   /** Tickets come from clients, so they may repeat. Comparable, in case hash codes collide. */
   private record Reservation(long ticket, Key firstKey) implements Comparable<Reservation> {
@@ -51,8 +47,7 @@ final class QueuedWrites {
   private final WaitLines lines;
   private final Deadlines<QueuedWrite> deadlines = new Deadlines<>();
 
-  /** The held writes of each quorum, oldest first. Invariant: no set is empty. */
-  private final Map<Quorum, Set<QueuedWrite>> held = new LinkedHashMap<>();
+  private final HeldWrites held = new HeldWrites();
 
   private final Map<Reservation, WaitingWrite> reserved = new HashMap<>();
 
@@ -153,16 +148,14 @@ final class QueuedWrites {
     return write instanceof WaitingWrite ? Account.WAITING : Account.HELD;
   }
 
-  /** The oldest held write whose quorum passes the test; null if there is none. */
+  /** As {@link HeldWrites#oldest}. */
   @Nullable QueuedWrite oldestHeld(Predicate<WriteRequest> test) {
-    QueuedWrite oldest = null;
-    for (Set<QueuedWrite> same : held.values()) {
-      QueuedWrite first = same.iterator().next();
-      if ((oldest == null || first.arrival < oldest.arrival) && test.test(first.request)) {
-        oldest = first;
-      }
-    }
-    return oldest;
+    return held.oldest(test);
+  }
+
+  /** As {@link HeldWrites#blocks}. */
+  boolean isBehindHeld(WriteRequest request) {
+    return held.blocks(request);
   }
 
   /** The reserved place that this write returns to; null if there is none. */
@@ -226,8 +219,7 @@ final class QueuedWrites {
     count(write, 1);
     WriteRequest.Idempotency idempotency = write.request.idempotency();
     if (write.state == State.HELD) {
-      held.computeIfAbsent(quorumOf(write), first -> new LinkedHashSet<>()).add(write);
-
+      held.add(write);
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.put(reservationOf(waiting), waiting);
     } else if (write.state == State.IN_LINE && idempotency != null) {
@@ -241,14 +233,14 @@ final class QueuedWrites {
     count(write, -1);
     WriteRequest.Idempotency idempotency = write.request.idempotency();
     if (write.state == State.HELD) {
-      removeFrom(held, quorumOf(write), write);
+      held.remove(write);
     } else if (write.state == State.THROTTLED) {
       flow.remove(Objects.requireNonNull(write.place));
       write.place = null;
     } else if (write.state == State.RESERVED && write instanceof WaitingWrite waiting) {
       reserved.remove(reservationOf(waiting), waiting);
     } else if (idempotency != null) {
-      removeFrom(copies, idempotency.id(), write);
+      removeCopy(idempotency.id(), write);
     }
   }
 
@@ -263,16 +255,12 @@ final class QueuedWrites {
     Invariants.check(places >= 0 && others >= 0, "a write frees only the places that it took");
   }
 
-  private static Quorum quorumOf(QueuedWrite write) {
-    return new Quorum(write.request.writeQuorum(), write.request.zones());
-  }
-
-  private static <K> void removeFrom(Map<K, Set<QueuedWrite>> index, K key, QueuedWrite write) {
-    Set<QueuedWrite> same = Objects.requireNonNull(index.get(key));
+  private void removeCopy(RequestId id, QueuedWrite write) {
+    Set<QueuedWrite> same = Objects.requireNonNull(copies.get(id));
     boolean removed = same.remove(write);
     Invariants.check(removed, "a queued write is in the index of its state");
     if (same.isEmpty()) {
-      index.remove(key);
+      copies.remove(id);
     }
   }
 }

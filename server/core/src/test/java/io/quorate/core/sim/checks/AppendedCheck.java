@@ -131,10 +131,14 @@ final class AppendedCheck {
     return matching;
   }
 
-  /** Of two equal requests, the older one counts as appended. */
+  /**
+   * Of two equal requests, the older one counts as appended, unless its connection still holds it
+   * up. A wrong choice shows in the revision of the response.
+   */
   private ClientRequest oldest(List<ClientRequest> matching) {
     return matching.stream()
         .filter(request -> !oracle.waits.isOutdatedRevocation(request))
+        .filter(request -> request.connection == 0 || request.proposed)
         .findFirst()
         .orElse(matching.get(0));
   }

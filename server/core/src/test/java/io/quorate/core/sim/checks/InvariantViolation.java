@@ -29,6 +29,8 @@ public final class InvariantViolation extends AssertionError {
     CONDITIONS,
     /** A waiting write is applied as soon as its conditions hold, and in order of arrival. */
     WAIT_ORDER,
+    /** The writes of one connection are applied in its order, except that renewals overtake. */
+    CONNECTION_ORDER,
     /** A waiting write whose client has disconnected leaves no key behind. */
     ABANDONED_WAITS,
     /** A value expires after its time to live and not before, regardless of wall clocks. */

@@ -163,9 +163,9 @@ public final class WaitCheck {
 
   /**
    * A ready waiter may stay queued while the node hands over its leadership or its log is busy,
-   * while its quorum is in doubt, or behind an earlier request that is held up and shares a key.
-   * Such a chain begins at a ready reserved place or at a quorum in doubt. A reason that has ended
-   * counts until the next tick.
+   * while its quorum is in doubt, or behind an earlier request that is held up and shares a key or
+   * a connection. Such a chain begins at a ready reserved place or at a quorum in doubt. A reason
+   * that has ended counts until the next tick.
    */
   private void requireServed(Ledger ledger) {
     SimNode node = ledger.leader;
@@ -175,10 +175,16 @@ public final class WaitCheck {
             .sorted(Comparator.comparingLong(client -> client.request.number))
             .toList();
     Set<Key> heldUp = new HashSet<>();
+    Set<Integer> heldUpConnections = new HashSet<>();
     for (WaitingClient client : ready) {
       for (ClientRequest earlier : node.pendingRequests) {
-        if (earlier.number < client.request.number && isHeldUp(earlier, heldUp, ledger)) {
+        if (earlier.number < client.request.number
+            && (isHeldUp(earlier, heldUp, ledger)
+                || heldUpConnections.contains(earlier.connection))) {
           heldUp.addAll(keys(earlier));
+          if (earlier.connection != 0) {
+            heldUpConnections.add(earlier.connection);
+          }
         }
       }
       if (!client.queued
@@ -333,7 +339,12 @@ public final class WaitCheck {
             earlier ->
                 earlier.joinedLine
                     && earlier.number < request.number
-                    && !Collections.disjoint(keys(earlier), keys(request)));
+                    && sharesKeyOrConnection(earlier, request));
+  }
+
+  private static boolean sharesKeyOrConnection(ClientRequest one, ClientRequest other) {
+    return !Collections.disjoint(keys(one), keys(other))
+        || (one.connection != 0 && one.connection == other.connection);
   }
 
   /** Whether the request is a last attempt that may be refused although its conditions hold. */

@@ -36,6 +36,12 @@ public final class ClientRequest implements Waiter {
   /** Whether the changes are the items of a list. Such a request has an idempotency key. */
   public boolean isList;
 
+  /** The connection on which the request is pipelined; 0 if it has one to itself. */
+  public int connection;
+
+  /** Whether the request has left the queue for the leader. */
+  public boolean proposed;
+
   public boolean replayed;
 
   /** Whether the request has been behind a waiter whose turn it was. */
@@ -154,9 +160,15 @@ public final class ClientRequest implements Waiter {
   }
 
   @Override
+  public int connection() {
+    return connection;
+  }
+
+  @Override
   public void onProposed(long nowNanos) {
     oracle.observePolicy(node);
     oracle.observeAppended(node); // a write that is held for a successor has not reached a link yet
+    proposed = true;
     Ledger ledger = oracle.ledgerOf(node);
     if (ledger != null) {
       Copies.onProposed(this, ledger);
@@ -228,6 +240,7 @@ public final class ClientRequest implements Waiter {
         + " w="
         + required
         + idempotencyKey
+        + (connection == 0 ? "" : " on connection " + connection)
         + (appended == null ? "" : ", appended as " + appended);
   }
 }

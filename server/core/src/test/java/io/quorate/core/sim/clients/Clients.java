@@ -36,6 +36,7 @@ public final class Clients {
   private final boolean longTimeouts;
 
   private final ValueClients values;
+  private final Pipelines pipelines;
 
   private long requests;
   private boolean stopped;
@@ -56,6 +57,7 @@ public final class Clients {
     this.random = world.randomFor("clients");
     this.patience = world.randomFor("long timeouts");
     this.values = new ValueClients(world);
+    this.pipelines = new Pipelines(world);
     this.longTimeouts = patience.nextBoolean();
     world.timeline.after(Plan.MILLI, this::next);
     if (world.plan.availability().automaticMinimum() || world.plan.changesMinimum()) {
@@ -227,6 +229,7 @@ public final class Clients {
   private void send(SimNode node, ClientRequest request) {
     if (!stopped) {
       request.zones = world.zones.drawRequired(request, random);
+      request.connection = pipelines.draw(node);
       maybeHangUp(request);
     }
     node.pendingRequests.add(request);

@@ -20,6 +20,7 @@ public final class DamageMutants {
             LagMutants.all(),
             LeaseMutants.all(),
             ListMutants.all(),
+            PipelineMutants.all(),
             ReadMutants.all(),
             SequenceMutants.all(),
             SlowMutants.all(),
