@@ -31,6 +31,7 @@ public final class ConnectionActivity {
   private volatile boolean usedByLeader;
 
   private boolean draining;
+  private boolean writeInDoubt;
 
   /** Any thread may write. */
   private volatile @Nullable Runnable closeListener;
@@ -73,6 +74,19 @@ public final class ConnectionActivity {
 
   public boolean isDraining() {
     return draining && !usedByLeader;
+  }
+
+  /**
+   * Records that a leader may still apply a write of this connection, at any later time. No further
+   * write can then be sure to follow it, so the client has to reconnect.
+   */
+  public void markWriteInDoubt() {
+    writeInDoubt = true;
+    startDraining();
+  }
+
+  public boolean hasWriteInDoubt() {
+    return writeInDoubt;
   }
 
   /** Adds the size of a peer's request, or subtracts it before the reply. Any thread may call. */

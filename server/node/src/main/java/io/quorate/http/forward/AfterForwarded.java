@@ -14,7 +14,9 @@ public record AfterForwarded(Action write, Forwarding forwarding) implements Act
   @Override
   public void handle(Exchange exchange) {
     ForwardQueue queue = forwarding.queues().existing(exchange);
-    if (queue == null) {
+    if (WriteInDoubt.blocks(exchange)) {
+      WriteInDoubt.refuse(exchange);
+    } else if (queue == null) {
       write.handle(exchange);
     } else if (ForwardedRequest.admit(exchange, forwarding.bodies())) {
       queue.addLocal(exchange, forwarding.bodies(), write);

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.access.TlsFailure;
 import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.wire.NodeLoad;
@@ -45,6 +46,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   private final LeaderConnections connections;
   private final NodeLoad load;
   private final ResponseWindow window = new ResponseWindow();
+  private final ConnectionActivity client;
   private final EventLoop loop;
   private final Runnable onEnd;
   private final Future<?> polling;
@@ -91,6 +93,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   /** Why the latest request in {@link #returned} must be resent. */
   private String retryReason = "";
 
+  /** Whether a request has lost its response. Until then, none in {@link #sent} is in doubt. */
+  private boolean hasFailed;
+
   /** How many polls have found that another node leads than the one of the last attempt. */
   private int pollsSinceReplaced;
 
@@ -99,14 +104,15 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       LeaderConnections connections,
       NodeLoad load,
       Lane lane,
-      EventLoop loop,
+      Exchange first,
       Runnable onEnd) {
     this.follower = follower;
     this.search = follower.node().leaderSearch();
     this.connections = connections;
     this.load = load;
     this.lane = lane;
-    this.loop = loop;
+    this.client = first.traffic();
+    this.loop = first.loop();
     this.onEnd = onEnd;
     this.polling =
         loop.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -136,6 +142,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   private void advance() {
+    refuseBehindWriteInDoubt();
     if (state != State.READY) {
       return;
     }
@@ -158,6 +165,16 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
       } else {
         findLeader(unsent.element());
       }
+    }
+  }
+
+  private void refuseBehindWriteInDoubt() {
+    if (!client.hasWriteInDoubt()) {
+      return;
+    }
+    for (ArrayDeque<ForwardedRequest> requests : List.of(returned, unsent)) {
+      take(requests, each -> WriteInDoubt.blocks(each.exchange()))
+          .forEach(each -> each.decline(WriteInDoubt::refuse, leaderUrl, WriteInDoubt.REASON));
     }
   }
 
@@ -304,7 +321,19 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     return !unsent.isEmpty()
         && !unsent.element().isLocal()
         && lane.accepts(unsent.element().lane())
-        && !isHeldBack();
+        && !isHeldBack()
+        && !mayOvertake(unsent.element());
+  }
+
+  /**
+   * Whether the request could pass a write in doubt. That includes one that is being resent: if the
+   * leader refuses the second copy, it may still apply the first.
+   */
+  private boolean mayOvertake(ForwardedRequest request) {
+    return WriteInDoubt.blocks(request.exchange())
+        || (hasFailed
+            && sent.stream()
+                .anyMatch(each -> each.mayApplyLate() && each.mayWriteSameKey(request)));
   }
 
   private void sendAll(LeaderConnectionHandler open) {
@@ -406,7 +435,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   private void relay(ForwardedRequest request, Response response) {
     if (response.parts() instanceof BufferedBody body && body.isDiscarded()) {
-      request.onResponseLost();
+      request.onResponseDiscarded();
       request.decline(
           exchange -> exchange.refuse(NodeLoad.largeResponsesFull()),
           leaderUrl,
@@ -423,9 +452,12 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     }
     ForwardedRequest request = takeSent();
     request.onResponseLost();
+    hasFailed = true;
     if (request.mayResend()) {
       retryReason = reason;
       returned.add(request);
+      // The leader may have kept this write and not an earlier one, whose copy would overwrite it.
+      giveUp(returned, each -> !each.equals(request) && each.mayWriteSameKey(request), reason);
     } else {
       giveUpOvertakenBy(request);
       request.giveUp(leaderUrl, reason);

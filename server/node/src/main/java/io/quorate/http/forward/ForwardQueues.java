@@ -55,13 +55,13 @@ public final class ForwardQueues {
 
   private ForwardQueue queueFor(Exchange exchange, FollowerReplica follower, Lane lane) {
     if (!lane.isOrdered() || exchange.isWaitingWrite()) {
-      return new ForwardQueue(follower, connections, load, lane, exchange.loop(), () -> {});
+      return new ForwardQueue(follower, connections, load, lane, exchange, () -> {});
     }
     return queues.computeIfAbsent(
         exchange.caller(),
         caller ->
             new ForwardQueue(
-                follower, connections, load, lane, exchange.loop(), () -> queues.remove(caller)));
+                follower, connections, load, lane, exchange, () -> queues.remove(caller)));
   }
 
   /** Returns the queue of the request's connection; null if nothing is being forwarded. */

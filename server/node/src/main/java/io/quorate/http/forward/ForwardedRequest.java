@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
+import io.quorate.core.data.Key;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
@@ -88,6 +89,12 @@ final class ForwardedRequest {
 
   /** Whether an earlier attempt may have applied the write. */
   private boolean mayBeApplied;
+
+  /**
+   * Whether a leader may yet receive or execute an earlier attempt. Invariant: only if {@link
+   * #mayBeApplied}.
+   */
+  private boolean mayApplyLate;
 
   /** Whether part of the timeout has been used up. */
   private boolean waited;
@@ -337,8 +344,39 @@ final class ForwardedRequest {
     }
   }
 
+  /** The leader has responded, but this node could not keep the response. */
+  void onResponseDiscarded() {
+    mayBeApplied |= exchange.isWrite();
+  }
+
+  /** The attempt has ended without a response. */
   void onResponseLost() {
     mayBeApplied |= exchange.isWrite();
+    mayApplyLate = mayBeApplied;
+  }
+
+  boolean mayApplyLate() {
+    return mayApplyLate;
+  }
+
+  /** Whether both are writes, unless each names another key. A follower parses no batch. */
+  boolean mayWriteSameKey(ForwardedRequest other) {
+    if (!exchange.isWrite() || !other.exchange.isWrite()) {
+      return false;
+    }
+    Key key = singleKey();
+    Key otherKey = other.singleKey();
+    return key == null || otherKey == null || key.equals(otherKey);
+  }
+
+  /** Null unless the path names a valid key. */
+  private @Nullable Key singleKey() {
+    if (!exchange.target().path().startsWith(Paths.KEYS)) {
+      return null;
+    }
+    ValidationErrors errors = new ValidationErrors();
+    Key key = exchange.key(errors);
+    return errors.any() ? null : key;
   }
 
   /** Only writes of keys honor an idempotency key. */
@@ -376,6 +414,10 @@ final class ForwardedRequest {
 
   void giveUp(String leaderUrl, String reason) {
     release();
+    // A waiting write holds up no later one.
+    if (mayApplyLate && exchange.isKeyValueRequest() && !exchange.isWaitingWrite()) {
+      exchange.traffic().markWriteInDoubt();
+    }
     String leader = leaderUrl.isEmpty() ? "the leader" : "the leader at " + leaderUrl;
     String detail = leader + ": " + reason;
     exchange.respond(

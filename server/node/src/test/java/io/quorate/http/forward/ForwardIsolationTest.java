@@ -204,8 +204,9 @@ final class ForwardIsolationTest {
 
       assertThat(Loopback.untilClosed(other).get(0).status()).isEqualTo(200);
       List<ReceivedResponse> responses = Loopback.untilClosed(pipelining);
-      assertThat(responses).map(ReceivedResponse::status).containsExactly(503, 200);
+      assertThat(responses).map(ReceivedResponse::status).containsExactly(503, 503);
       assertThat(responses.get(0).text()).contains("\"unknown\"");
+      responses.get(1).assertNotApplied(503); // the first write could still overwrite it
     }
   }
 

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -40,7 +42,11 @@ final class ForwardQueueTest {
   private final int port = loopback.serve(server, follower);
 
   private static String put(int number) {
-    return Wire.request("PUT", "/v1/kv/k", "v" + number, "Idempotency-Key: i" + number);
+    return put("k" + number, number);
+  }
+
+  private static String put(String key, int number) {
+    return Wire.request("PUT", "/v1/kv/" + key, "v" + number, "Idempotency-Key: i" + number);
   }
 
   /** A leader that sends the nth of these texts after its nth request. */
@@ -91,6 +97,68 @@ final class ForwardQueueTest {
     try (ScriptedLeader leader = leader(List.of("", MOVED + DONE, DONE))) {
       pipeline(2).get(0).assertNotApplied(503);
       assertThat(arrivals(leader)).containsExactly(0, 1);
+    }
+  }
+
+  @Test
+  void writeIsNotResentIfALaterOneOfItsKeyMayBeApplied() throws IOException {
+    try (ScriptedLeader leader = leader(List.of("", ScriptedLeader.CLOSE, DONE, DONE));
+        Socket socket = Loopback.connect(port)) {
+      Loopback.send(socket, put("k", 0) + put("%6b", 1));
+
+      assertThat(Loopback.untilClosed(socket))
+          .hasSize(2)
+          .allMatch(response -> response.text().contains("\"outcome\":\"unknown\""));
+      assertThat(arrivals(leader)).containsExactly(0, 1);
+    }
+  }
+
+  @Test
+  void writeWaitsUntilAResentOneOfItsKeyIsSettled() throws IOException {
+    var laterWriteRead = new CompletableFuture<String>();
+    var attempts = new AtomicInteger();
+    Function<String, String> script =
+        head -> {
+          if (head.startsWith("GET")) {
+            laterWriteRead.complete(DONE.replace("200 OK", "412 Unmet"));
+            return DONE;
+          }
+          return attempts.incrementAndGet() == 1 ? ScriptedLeader.CLOSE : laterWriteRead.join();
+        };
+    try (ScriptedLeader leader = new ScriptedLeader(script);
+        Socket socket = Loopback.connect(port)) {
+      follower.node.leaderSearch.setLeader(leader.url());
+      Loopback.send(socket, put("k", 0));
+      await().until(() -> attempts.get() == 2);
+      // The request for the settings takes a connection of its own.
+      Loopback.send(socket, put("k", 1) + Wire.request("GET", "/v1/config", ""));
+
+      Loopback.untilClosed(socket).get(1).assertNotApplied(503);
+      assertThat(attempts).hasValue(2);
+    }
+  }
+
+  @Test
+  void onlyReadsAndRenewalsPassAWriteInDoubt() throws IOException {
+    try (ScriptedLeader leader = leader(List.of(ScriptedLeader.CLOSE, DONE, DONE));
+        Socket socket = Loopback.connect(port)) {
+      // The requests for all followers take another lane, and so wait for the first response.
+      Loopback.send(
+          socket,
+          Wire.request("PUT", "/v1/kv/k", "first")
+              + Wire.request("PUT", "/v1/kv/k?w=all", "second")
+              + Wire.request("PUT", "/v1/kv/k?wait=1s&if_match=*", "third")
+              + Wire.request("PATCH", "/v1/kv/lock?ttl=5s", "")
+              + Wire.request("GET", "/v1/kv/k", ""));
+
+      List<ReceivedResponse> responses = Loopback.untilClosed(socket);
+      assertThat(responses.get(0).text()).contains("\"outcome\":\"unknown\"");
+      responses.get(1).assertNotApplied(503);
+      responses.get(2).assertNotApplied(503);
+      assertThat(responses.subList(3, 5)).allMatch(response -> response.status() == 200);
+      assertThat(leader.heads)
+          .map(head -> head.substring(0, head.indexOf(' ')))
+          .containsExactly("PUT", "PATCH", "GET");
     }
   }
 
