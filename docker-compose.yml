@@ -219,6 +219,8 @@ services:
     build: docker/grafana
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
+      # Either way to log in would accept the administrator's default password.
+      GF_AUTH_BASIC_ENABLED: "false"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana-dashboards/quorate.json
       # No outbound requests.

@@ -67,6 +67,12 @@ final class ComposeFileTest {
     }
   }
 
+  @Test
+  void grafanaAcceptsNoPassword() throws Exception {
+    assertThat(service("docker-compose.yml", "grafana"))
+        .contains("GF_AUTH_BASIC_ENABLED: \"false\"", "GF_AUTH_DISABLE_LOGIN_FORM: \"true\"");
+  }
+
   /**
    * Without the labels, containers on Fedora and Red Hat cannot read the files, whatever their
    * modes.
