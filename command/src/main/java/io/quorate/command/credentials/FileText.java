@@ -2,6 +2,8 @@ package io.quorate.command.credentials;
 
 import io.quorate.command.TextInput;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -41,6 +43,27 @@ public final class FileText {
     } catch (IOException unreadable) {
       throw new UnusableFileException(
           variable + ": " + file + " cannot be read: " + unreadable.getMessage());
+    }
+  }
+
+  /**
+   * What is legible of a file that {@link #read} may refuse: the text up to the size limit, or the
+   * ASCII characters of UTF-16 without a byte order mark. Empty if the file is missing or forbidden.
+   *
+   * @throws IOException for a failure that says nothing about the file, such as a lack of file
+   *     descriptors
+   */
+  public static String readLegible(Path file) throws IOException {
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(MAX_BYTES);
+    } catch (NoSuchFileException | AccessDeniedException hidden) {
+      return "";
+    }
+    try {
+      return TextInput.of(bytes).text();
+    } catch (TextInput.NotTextException binary) {
+      return new String(bytes, StandardCharsets.UTF_8).replace("\0", "");
     }
   }
 

@@ -78,6 +78,19 @@ public final class Pem {
     return certificates;
   }
 
+  /** The certificates of a text that may also have damaged ones. */
+  public static List<X509Certificate> intactCertificates(String text) {
+    List<X509Certificate> intact = new ArrayList<>();
+    for (MatchResult block : blocks(text, "")) {
+      try {
+        intact.addAll(certificates(block.group()));
+      } catch (GeneralSecurityException damaged) {
+        // The other blocks still count.
+      }
+    }
+    return intact;
+  }
+
   /** The first private key. An exception's message is phrased to follow "the file". */
   public static PrivateKey privateKey(String text) throws GeneralSecurityException {
     if (text.contains("Proc-Type: 4,ENCRYPTED")) {

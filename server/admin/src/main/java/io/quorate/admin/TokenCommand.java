@@ -99,7 +99,7 @@ final class TokenCommand implements Subcommand {
     return ExitStatus.OK;
   }
 
-  /** Nodes would keep the previous content, so neither this token nor a revocation would work. */
+  /** Nodes accept no new token from an invalid file. */
   private static void requireValid(Path file) throws UnusableFileException {
     if (Files.isRegularFile(file)) {
       Accounts.checkFile(FileText.read("--file", file));

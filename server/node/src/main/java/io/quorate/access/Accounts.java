@@ -50,6 +50,47 @@ public final class Accounts {
     return accounts;
   }
 
+  /**
+   * Those accounts whose hash is still on a line of an invalid file, outside a comment. A valid line
+   * can reduce the rights of its account, but not extend them.
+   */
+  Accounts retain(String text) {
+    Accounts retained = new Accounts();
+    for (String line : text.lines().toList()) {
+      for (Hash hash : Secrets.findAll(Comments.strip(line))) {
+        Login earlier = logins.get(hash);
+        if (earlier != null) {
+          retained.logins.put(hash, earlier);
+        }
+      }
+    }
+    for (String line : text.lines().toList()) {
+      ofLine(line)
+          .logins
+          .forEach(
+              (hash, edited) ->
+                  retained.logins.computeIfPresent(hash, (same, login) -> lesser(login, edited)));
+    }
+    return retained;
+  }
+
+  /** The account of a line that is valid, at least without its comment; otherwise none. */
+  private static Accounts ofLine(String line) {
+    Accounts account = new Accounts();
+    if (account.add(SPACES.split(line.strip())) != null) {
+      account.add(SPACES.split(Comments.strip(line)));
+    }
+    return account;
+  }
+
+  /** The login whose rights the other has too; null if each has a right that the other lacks. */
+  private static @Nullable Login lesser(Login earlier, Login edited) {
+    if (edited.hasRightsOf(earlier)) {
+      return earlier;
+    }
+    return earlier.hasRightsOf(edited) ? edited : null;
+  }
+
   /** Throws if a node would reject a file with this content. */
   public static void checkFile(String text) throws UnusableFileException {
     read(text);

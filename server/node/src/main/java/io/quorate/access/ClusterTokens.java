@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -22,6 +23,9 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
   static final ClusterTokens NONE = new ClusterTokens("", List.of(), false);
 
   private static final String OPTIONAL = "optional";
+  private static final String BEARER = "Bearer ";
+  private static final String TOKEN_CHARACTERS = "a-zA-Z0-9._~+/=-";
+  private static final Pattern NO_TOKEN = Pattern.compile("[^" + TOKEN_CHARACTERS + "]+");
   private static final String MAC_ALGORITHM = "HmacSHA256";
   private static final int SIGNATURE_BYTES = 16;
 
@@ -32,7 +36,7 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
       if (line.equals(OPTIONAL)) {
         optional = true;
       } else if (!line.isEmpty() && !line.startsWith("#")) {
-        if (!line.matches("[a-zA-Z0-9._~+/=-]{16,256}")) {
+        if (!line.matches("[" + TOKEN_CHARACTERS + "]{16,256}")) {
           throw new UnusableFileException(
               "CLUSTER_TOKEN: got something other than a token; takes 16 to 256 letters, digits and"
                   + " ._~+/=- in each line, as ./quorate token prints them");
@@ -46,7 +50,24 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
     List<Hash> accepted = tokens.stream().map(ClusterTokens::hash).toList();
     // The first use loads the security providers, which must not stall an event loop.
     newMac(accepted.get(0));
-    return new ClusterTokens("Bearer " + tokens.get(0), accepted, optional);
+    return new ClusterTokens(BEARER + tokens.get(0), accepted, optional);
+  }
+
+  /**
+   * Those tokens that an invalid file still has, outside a comment. If none is left, the node
+   * accepts none. It keeps its header then, because a node without one needs no token from others.
+   */
+  ClusterTokens retain(String text) {
+    List<String> words =
+        text.lines().map(Comments::strip).flatMap(NO_TOKEN::splitAsStream).distinct().toList();
+    List<String> tokens = words.stream().filter(word -> accepted.contains(hash(word))).toList();
+    List<Hash> retained = tokens.stream().map(ClusterTokens::hash).toList();
+    boolean stillOptional = optional && words.contains(OPTIONAL);
+    if (tokens.isEmpty() || retained.contains(accepted.get(0))) {
+      return new ClusterTokens(
+          header, accepted.stream().filter(retained::contains).toList(), stillOptional);
+    }
+    return new ClusterTokens(BEARER + tokens.get(0), retained, stillOptional);
   }
 
   private static Hash hash(String token) {

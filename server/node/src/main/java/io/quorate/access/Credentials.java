@@ -126,13 +126,13 @@ public final class Credentials {
         tokens == null
             ? null
             : new WatchedFiles<>(
-                Map.of("CLUSTER_TOKEN_FILE", tokens), texts -> ClusterTokens.read(texts.get(0)));
+                Map.of("CLUSTER_TOKEN_FILE", tokens), texts -> ClusterTokens.read(texts.get(0)), (valid, texts) -> valid.retain(texts.get(0)));
     Path clients = settings.accounts();
     this.accounts =
         clients == null
             ? null
             : new WatchedFiles<>(
-                Map.of("AUTH_FILE", clients), texts -> Accounts.read(texts.get(0)));
+                Map.of("AUTH_FILE", clients), texts -> Accounts.read(texts.get(0)), (valid, texts) -> valid.retain(texts.get(0)));
     this.anonymous = newAnonymous();
   }
 
@@ -166,7 +166,7 @@ public final class Credentials {
     }
   }
 
-  private static @Nullable WatchedFiles<TlsContexts> tls(Settings settings, @Nullable OwnName name)
+  static @Nullable WatchedFiles<TlsContexts> tls(Settings settings, @Nullable OwnName name)
       throws UnusableFileException {
     Map<String, Path> files = new LinkedHashMap<>();
     Path certificate = settings.certificate();
@@ -179,7 +179,8 @@ public final class Credentials {
     if (authority != null) {
       files.put("TLS_CA", authority);
     }
-    return files.isEmpty() ? null : new WatchedFiles<>(files, new TlsLoader(settings, name));
+    TlsLoader loader = new TlsLoader(settings, name);
+    return files.isEmpty() ? null : new WatchedFiles<>(files, loader, loader);
   }
 
   /** Catches exceptions, which would otherwise cancel the periodic task. */
@@ -191,7 +192,8 @@ public final class Credentials {
     }
   }
 
-  private void poll() {
+  /** Rereads all files. Only one thread may poll. */
+  void poll() {
     if (tls != null) {
       tls.poll();
     }

@@ -40,6 +40,11 @@ public record Login(String name, Role role, boolean node, Key prefix, String has
     return key.startsWith(prefix);
   }
 
+  /** Whether this client may do all that the other may. */
+  boolean hasRightsOf(Login other) {
+    return role.compareTo(other.role) >= 0 && (other.role == Role.METRICS || covers(other.prefix));
+  }
+
   /** Whether the caller may learn the names and addresses of other tokens' clients. */
   public boolean maySeeAllClients() {
     return role == Role.ADMIN;

@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -67,6 +68,11 @@ public final class Secrets {
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException("every Java platform has SHA-256", impossible);
     }
+  }
+
+  /** All hashes in a text. */
+  static List<Hash> findAll(String text) {
+    return HASH.matcher(text).results().flatMap(hash -> parse(hash.group()).stream()).toList();
   }
 
   static Optional<Hash> parse(String text) {

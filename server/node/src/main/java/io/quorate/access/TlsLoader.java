@@ -1,14 +1,17 @@
 package io.quorate.access;
 
 import io.quorate.command.credentials.CertifiedKey;
+import io.quorate.command.credentials.Pem;
 import io.quorate.command.credentials.UnusableFileException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds a node's TLS contexts from the texts of its files, at the start and after each change. */
-final class TlsLoader implements WatchedFiles.Parser<TlsContexts> {
+final class TlsLoader implements WatchedFiles.Parser<TlsContexts>, WatchedFiles.Revoker<TlsContexts> {
   private static final Logger LOG = LoggerFactory.getLogger(TlsLoader.class);
 
   private final Credentials.Settings settings;
@@ -22,6 +25,12 @@ final class TlsLoader implements WatchedFiles.Parser<TlsContexts> {
    */
   private boolean requiresHost;
 
+  /** The node's certificate and key in the last valid files; null if it has none. */
+  private @Nullable CertifiedKey validKey;
+
+  /** The CAs in the last valid files. */
+  private List<X509Certificate> validAuthorities = List.of();
+
   TlsLoader(Credentials.Settings settings, @Nullable OwnName name) {
     this.settings = settings;
     boolean mutual = settings.authority() != null;
@@ -32,15 +41,15 @@ final class TlsLoader implements WatchedFiles.Parser<TlsContexts> {
 
   @Override
   public TlsContexts parse(List<String> texts) throws UnusableFileException {
-    TlsContexts contexts =
-        TlsContexts.of(
-            settings.certificate() == null
-                ? null
-                : CertifiedKey.read("TLS_CERT", texts.get(0), "TLS_KEY", texts.get(1)),
-            settings.authority() == null
-                ? List.of()
-                : CertifiedKey.certificates("TLS_CA", texts.get(texts.size() - 1)),
-            host);
+    CertifiedKey key =
+        settings.certificate() == null
+            ? null
+            : CertifiedKey.read("TLS_CERT", texts.get(0), "TLS_KEY", texts.get(1));
+    List<X509Certificate> authorities =
+        settings.authority() == null
+            ? List.of()
+            : CertifiedKey.certificates("TLS_CA", texts.get(texts.size() - 1));
+    TlsContexts contexts = TlsContexts.of(key, authorities, host);
     String problem = contexts.nameProblem();
     if (problem == null) {
       requiresHost = true;
@@ -49,6 +58,26 @@ final class TlsLoader implements WatchedFiles.Parser<TlsContexts> {
     } else {
       LOG.warn(problem);
     }
+    validKey = key;
+    validAuthorities = authorities;
     return contexts;
+  }
+
+  /**
+   * Stops trusting the CAs that TLS_CA no longer has, unless the node's own certificate needs one of
+   * them: the files of a new CA and a new certificate may arrive one by one.
+   */
+  @Override
+  public TlsContexts retain(TlsContexts valid, List<String> texts) {
+    List<X509Certificate> authorities = new ArrayList<>(validAuthorities);
+    boolean removed = authorities.retainAll(Pem.intactCertificates(texts.get(texts.size() - 1)));
+    if (!removed || authorities.isEmpty()) {
+      return valid;
+    }
+    try {
+      return TlsContexts.of(validKey, authorities, host);
+    } catch (UnusableFileException needsRemovedAuthority) {
+      return valid;
+    }
   }
 }

@@ -132,10 +132,6 @@ final class CredentialsTest {
     credentials.onRevocation(login(credentials, "Bearer " + TOKEN), () -> revokedA.set(true));
     credentials.onRevocation(login(credentials, "Bearer other"), () -> revokedB.set(true));
 
-    Files.writeString(file, "a half-written");
-    await().until(() -> problem(credentials, "AUTH_FILE").isPresent());
-    assertThat(login(credentials, "Bearer " + TOKEN).name()).isEqualTo("a");
-
     accounts(line("a", "renewed", "read"), line("b", "other", "read"));
     await().until(() -> login(credentials, "Bearer " + TOKEN).equals(Login.UNKNOWN));
     await().untilTrue(revokedA);

@@ -175,7 +175,7 @@ public enum Metric {
   CREDENTIALS_STALE(
       Type.GAUGE,
       "with such files",
-      "1 if the node cannot use the changed content of these files, and keeps the previous content",
+      "1 if the node cannot use the changed content of these files",
       "files"),
   TLS_HANDSHAKES_TOTAL(
       Type.COUNTER,

@@ -48,7 +48,7 @@ public record HealthProblem(
     TOO_MANY_WRITES(true, "check the followers, reduce the load, or raise that limit"),
     IDEMPOTENCY_KEYS_FULL(false, "raise MAX_IDEMPOTENCY_KEYS, or lower IDEMPOTENCY_MS"),
     CERTIFICATE_EXPIRES(false, "renew it"),
-    CREDENTIALS_STALE(false, "correct the file; its previous content stays in effect");
+    CREDENTIALS_STALE(false, "correct the file; until then, nothing new in it takes effect");
 
     private final boolean oftenBrief;
     private final String remedy;
