@@ -72,7 +72,7 @@ final class ClusterData {
   private static void requireSameFollowers(Path data, int followers) throws CommandException {
     Path file = data.resolve(FOLLOWERS_FILE);
     try {
-      Files.createDirectories(data);
+      createIfMissing(data);
       int lastNode = lastNode(data).orElse(followers);
       String recorded = Files.exists(file) ? Files.readString(file).strip() : "";
       int stored = recorded.matches("\\d{1,2}") ? Integer.parseInt(recorded) : lastNode;
@@ -87,6 +87,14 @@ final class ClusterData {
     } catch (IOException unusable) {
       throw CommandException.failed(
           "cannot write to " + data + "; give --data-dir another folder, or none for memory");
+    }
+  }
+
+  /** A new folder keeps itself out of Git, like those that a node creates. */
+  private static void createIfMissing(Path data) throws IOException {
+    if (!Files.isDirectory(data)) {
+      Files.createDirectories(data);
+      Files.writeString(data.resolve(".gitignore"), "*\n");
     }
   }
 

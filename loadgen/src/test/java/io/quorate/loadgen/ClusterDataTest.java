@@ -23,6 +23,15 @@ final class ClusterDataTest {
   }
 
   @Test
+  void onlyANewFolderIgnoresItselfInGit(@TempDir Path work) throws CommandException {
+    ClusterData.directory(null, Map.of(), work, 8080, 5);
+    ClusterData.directory(".", Map.of(), work, 8080, 5);
+
+    assertThat(work.resolve("quorate-data/cluster-8080/.gitignore")).hasContent("*");
+    assertThat(work.resolve(".gitignore")).doesNotExist();
+  }
+
+  @Test
   void flagTakesPrecedenceOverTheVariable(@TempDir Path work) throws CommandException {
     assertThat(ClusterData.directory(null, Map.of("DATA_DIR", "none"), work, 0, 5)).isNull();
     assertThat(ClusterData.directory("none", Map.of("DATA_DIR", "a"), work, 0, 5)).isNull();

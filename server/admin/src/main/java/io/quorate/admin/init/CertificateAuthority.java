@@ -61,7 +61,7 @@ final class CertificateAuthority {
     if (!Files.exists(certificate)) {
       requireReplaceable(directory.resolve(CA_KEY), certificate);
       CertifiedKey authority = keytool.newAuthority(Math.max(AUTHORITY_DAYS, policy.days() + 1));
-      SavedFile.createPrivateDirectory(directory);
+      SecretFolders.createPrivate(directory);
       SavedFile.writeSecret(directory.resolve(CA_KEY), Pem.encode(authority.key()));
       SavedFile.writePublic(certificate, Pem.encode(authority.chain().get(0)));
     }
@@ -91,7 +91,7 @@ final class CertificateAuthority {
     } else {
       requireReplaceable(key, certificate);
       issued = keytool.issue(authority(), names, policy.days());
-      SavedFile.createPublicDirectory(folder);
+      SecretFolders.createPublic(folder);
       Files.deleteIfExists(certificate); // an interruption must not leave a pair that differs
       SavedFile.writeSecret(key, Pem.encode(issued.key()));
     }

@@ -53,7 +53,7 @@ final class ClusterDirectory {
 
   void create(List<Host> hosts) throws IOException {
     Path admin = directory.resolve(ADMIN);
-    SavedFile.createPrivateDirectory(admin);
+    SecretFolders.createPrivate(admin);
     if (!Files.exists(admin.resolve("token"))) {
       String token = Secrets.newToken();
       FileText.appendLine(directory.resolve(CLIENTS), "admin " + Secrets.hashed(token) + " admin");
@@ -143,7 +143,7 @@ final class ClusterDirectory {
   /** Writes the variables for the administrator's shell, and returns the command that sets them. */
   String writeAdminVariables() throws IOException, UnusableFileException, CommandException {
     Path admin = directory.resolve(ADMIN);
-    SavedFile.createPrivateDirectory(admin);
+    SecretFolders.createPrivate(admin);
     copy(CA_CERTIFICATE, admin);
     Path absolute = admin.toRealPath();
     SavedFile.writePublic(

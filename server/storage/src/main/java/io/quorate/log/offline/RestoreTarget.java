@@ -4,6 +4,7 @@ import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.directory.Quarantine;
 import io.quorate.log.directory.SecuredFile;
 import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.GitIgnore;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.Storage;
 import java.io.IOException;
@@ -26,7 +27,7 @@ public final class RestoreTarget implements AutoCloseable {
   /** Whether an earlier restore has left its marker. */
   private final boolean wasInterrupted;
 
-  /** The lock file and the directories that did not exist before, innermost first. */
+  /** The files and directories that did not exist before, innermost first. */
   private final List<Path> created;
 
   private RestoreTarget(Storage storage, boolean wasInterrupted, List<Path> created) {
@@ -46,6 +47,9 @@ public final class RestoreTarget implements AutoCloseable {
       throw new RefusedException(directory + " is not a directory");
     }
     List<Path> missing = new ArrayList<>();
+    if (Files.notExists(directory)) {
+      missing.add(directory.resolve(GitIgnore.FILE));
+    }
     Path path = directory.toAbsolutePath().resolve(FileSystemStorage.LOCK_FILE);
     while (path != null && Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
       missing.add(path);

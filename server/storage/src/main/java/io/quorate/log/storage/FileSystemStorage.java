@@ -69,21 +69,29 @@ public final class FileSystemStorage implements Storage {
     this.directory = directory;
   }
 
-  /** Opens the directory, and creates it and its parents if necessary. */
+  /** Opens the directory. If necessary, creates it with a {@link GitIgnore}, and its parents. */
   public static FileSystemStorage createDirectory(Path directory) throws IOException {
-    createDurably(directory.toAbsolutePath(), true, false);
+    create(directory, /* forOwner= */ false);
     return of(directory);
   }
 
   /** As {@link #createDirectory}, for a command that root may run on behalf of a node's user. */
   public static FileSystemStorage createForOwner(Path directory) throws IOException {
-    createDurably(directory.toAbsolutePath(), true, true);
+    create(directory, /* forOwner= */ true);
     return forOwner(directory);
   }
 
   /** As {@link #createForOwner}, for an existing directory. */
   public static FileSystemStorage forOwner(Path directory) {
     return new FileSystemStorage(directory, true);
+  }
+
+  private static void create(Path directory, boolean forOwner) throws IOException {
+    boolean isNew = Files.notExists(directory);
+    createDurably(directory.toAbsolutePath(), true, forOwner);
+    if (isNew) {
+      GitIgnore.addTo(directory);
+    }
   }
 
   /**

@@ -5,12 +5,14 @@ import io.quorate.admin.backup.folder.FileNames;
 import io.quorate.command.CommandException;
 import io.quorate.command.SavedFile;
 import io.quorate.log.storage.FileFailure;
+import io.quorate.log.storage.GitIgnore;
 import io.quorate.log.storage.OwnerOnly;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -29,7 +31,10 @@ final class FolderLock implements Closeable {
 
   /** Creates the folder if it is missing. */
   static FolderLock acquire(Path folder) throws CommandException, IOException {
-    OwnerOnly.createDirectory(folder);
+    if (!Files.isDirectory(folder)) {
+      OwnerOnly.createDirectory(folder);
+      GitIgnore.addTo(folder);
+    }
     SavedFile.fsyncParent(folder);
     Path file = folder.resolve(FileNames.LOCK);
     FileChannel channel = OwnerOnly.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
