@@ -49,6 +49,27 @@ final class DefaultsIT {
   }
 
   @Test
+  void memberStopsInAnotherDirectory() throws IOException, InterruptedException {
+    Map<String, String> follower = Map.of("PORT", Integer.toString(port + 1));
+    Process usual = start(Jars.SERVER, follower);
+    start(
+        Jars.SERVER,
+        Map.of("ROLE", "leader", "PORT", Integer.toString(port), "FOLLOWER_URLS", url(port + 1)));
+    write(port, "kept");
+    Launcher.killTree(usual);
+    usual.waitFor();
+
+    Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+    assertThat(startIn(elsewhere, Jars.SERVER, follower).waitFor()).isOne();
+
+    assertThat(elsewhere).isEmptyDirectory();
+    assertThat(directory.resolve("2.log"))
+        .content()
+        .hasLineCount(1)
+        .contains(directory.resolve("quorate-data/port-" + (port + 1)).toRealPath().toString());
+  }
+
+  @Test
   void clusterKeepsItsData() throws InterruptedException {
     Process cluster = startCluster();
     write(port, "kept");
@@ -58,6 +79,7 @@ final class DefaultsIT {
     startCluster();
 
     assertHas(port, "kept");
+    assertThat(directory.resolve(".local/state")).as("notes that stop other nodes").doesNotExist();
   }
 
   @Test
@@ -132,12 +154,19 @@ final class DefaultsIT {
   }
 
   private Process start(Path jar, Map<String, String> variables, String... arguments) {
+    return startIn(directory, jar, variables, arguments);
+  }
+
+  private Process startIn(
+      Path workingDirectory, Path jar, Map<String, String> variables, String... arguments) {
+    Map<String, String> withHome = new HashMap<>(variables);
+    withHome.put("HOME", directory.toString());
     List<String> command =
         new ArrayList<>(List.of(Jars.java(), "-Xmx256m", "-jar", jar.toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
-        Jars.builder(command, variables)
-            .directory(directory.toFile())
+        Jars.builder(command, withHome)
+            .directory(workingDirectory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve(started.size() + ".log").toFile());
     Process process = Command.start(builder);

@@ -64,7 +64,7 @@ record Addresses(
     return HttpUrl.inUrl(bindAddress);
   }
 
-  private static boolean isWildcard(String bindAddress) {
+  static boolean isWildcard(String bindAddress) {
     try {
       return InetAddress.getByName(bindAddress).isAnyLocalAddress();
     } catch (UnknownHostException unresolved) {

@@ -10,7 +10,9 @@ import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.MemoryVariables;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.peer.connect.NameResolver;
+import io.quorate.process.Fatal;
 import java.security.Security;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +42,7 @@ final class NodeLauncher {
       MemoryVariables.warning(environment, config).ifPresent(LOG::warn);
       DescriptorBudget.ofThisNode().warning(environment).ifPresent(LOG::warn);
       stop.install(config.exitOnStdinClose());
-      NodeRuntime node = NodeRuntime.start(config);
+      NodeRuntime node = start(config);
       stop.markRunning();
       announce(config, node);
       stop.awaitAndStop(node);
@@ -56,6 +58,16 @@ final class NodeLauncher {
     } finally {
       stop.uninstall();
     }
+  }
+
+  private static NodeRuntime start(NodeConfig config)
+      throws CannotStartException, InvalidVariableException {
+    Optional<UsualFolder> folder = UsualFolder.of(config);
+    if (folder.isEmpty()) {
+      return NodeRuntime.start(config);
+    }
+    folder.get().check();
+    return NodeRuntime.start(config, Fatal::internalError, folder.get()::remember);
   }
 
   /**

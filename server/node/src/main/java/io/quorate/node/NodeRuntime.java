@@ -126,6 +126,15 @@ final class NodeRuntime {
    */
   static NodeRuntime start(NodeConfig config, Consumer<Throwable> failureHandler)
       throws CannotStartException, InvalidVariableException {
+    return start(config, failureHandler, () -> {});
+  }
+
+  /**
+   * @param onDataOpened runs once the node has accepted its data, and before it replicates
+   */
+  static NodeRuntime start(
+      NodeConfig config, Consumer<Throwable> failureHandler, Runnable onDataOpened)
+      throws CannotStartException, InvalidVariableException {
     long startedNanos = System.nanoTime();
     Transport transport =
         Transport.choose(config.transport())
@@ -168,7 +177,8 @@ final class NodeRuntime {
               toLeader,
               listening,
               startedNanos,
-              failureHandler);
+              failureHandler,
+              onDataOpened);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
       if (credentials.tls() != Credentials.Tls.OFF) {
@@ -209,7 +219,8 @@ final class NodeRuntime {
       LeaderConnections toLeader,
       Channel listening,
       long startedNanos,
-      Consumer<Throwable> failureHandler)
+      Consumer<Throwable> failureHandler,
+      Runnable onDataOpened)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     Addresses addresses = Addresses.of(config, port);
@@ -237,6 +248,7 @@ final class NodeRuntime {
     if (refusal.isPresent()) {
       throw new CannotStartException(refusal.get());
     }
+    onDataOpened.run();
     long incarnation = disk == null ? random.nextLong() : disk.incarnation();
     Identity identity =
         new Identity(

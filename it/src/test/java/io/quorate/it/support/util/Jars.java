@@ -29,9 +29,15 @@ public final class Jars {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /** Prepares a command whose environment is {@code variables} and what nodes inherit. */
+  /**
+   * Prepares a command whose environment is {@code variables} and what nodes inherit. Its nodes leave
+   * no notes in the real home.
+   */
   public static ProcessBuilder builder(List<String> command, Map<String, String> variables) {
     Map<String, String> environment = new LinkedHashMap<>(NodeProcess.inheritedVariables());
+    if (!variables.containsKey("HOME")) {
+      environment.put("XDG_STATE_HOME", "/dev/null");
+    }
     environment.putAll(variables);
     return Launcher.builder(command, environment);
   }

@@ -65,6 +65,8 @@ final class InitCommandTest {
       assertThat(Files.getPosixFilePermissions(directory.resolve(secret)))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
+    assertThat(directory.resolve(".gitignore")).as("in the user's own folder").doesNotExist();
+    assertThat(text("node-1/.gitignore")).isEqualTo(text("admin/.gitignore")).isEqualTo("*\n");
     Files.writeString(directory.resolve("node-1/node.env"), text("node-1/node.env") + "ZONE=a\n");
     Files.writeString(directory.resolve("clients"), text("clients") + "# edited\n");
 

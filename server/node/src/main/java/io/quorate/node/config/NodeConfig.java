@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param forwardsToLeader whether a follower forwards requests to the leader; otherwise, it
  *     redirects clients
  * @param dataDirectory empty: in memory only
+ * @param hasDefaultDirectory whether DATA_DIR is unset, so that the working directory decides
  * @param credentials the certificates and tokens that this node presents and accepts
  * @param unsecuredStart what this node does with secured data if it has no AUTH_FILE
  * @param compareInterval the pause between background comparisons of the replicas; zero for none
@@ -75,6 +76,7 @@ public record NodeConfig(
     Optional<Boolean> automaticFailover,
     boolean forwardsToLeader,
     Optional<Path> dataDirectory,
+    boolean hasDefaultDirectory,
     LogSettings log,
     int linkConnections,
     HttpOptions http,
@@ -166,6 +168,7 @@ public record NodeConfig(
         automaticFailover(environment),
         environment.flag(Variable.FOLLOWER_WRITES, "forward", "redirect"),
         DiskVariables.directory(environment, port),
+        environment.get(Variable.DATA_DIR).isEmpty(),
         DiskVariables.log(environment, memory.logQueueBytes()),
         (int) environment.number(Variable.LINK_CONNECTIONS, 1, 256),
         HttpVariables.http(environment),

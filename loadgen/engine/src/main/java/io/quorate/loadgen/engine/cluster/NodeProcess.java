@@ -117,6 +117,8 @@ public final class NodeProcess implements AutoCloseable {
     own.putIfAbsent("DATA_DIR", IN_MEMORY);
     Map<String, String> all = new HashMap<>(inheritedVariables());
     all.put("EXIT_ON_STDIN_CLOSE", "true");
+    // A note of this node's folder would stop the user's own node on the same port.
+    all.put("XDG_STATE_HOME", Redirect.DISCARD.file().getAbsolutePath());
     all.putAll(own);
     ProcessBuilder builder = Launcher.builder(command, all);
     try {
