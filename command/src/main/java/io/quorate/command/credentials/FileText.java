@@ -48,7 +48,8 @@ public final class FileText {
 
   /**
    * What is legible of a file that {@link #read} may refuse: the text up to the size limit, or the
-   * ASCII characters of UTF-16 without a byte order mark. Empty if the file is missing or forbidden.
+   * ASCII characters of UTF-16 without a byte order mark. Empty if the file is missing or
+   * forbidden.
    *
    * @throws IOException for a failure that says nothing about the file, such as a lack of file
    *     descriptors

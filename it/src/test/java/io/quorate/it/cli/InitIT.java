@@ -106,6 +106,11 @@ final class InitIT {
     quorate.set("SCRIPT", Files.copy(Path.of("../docker/certificates"), script).toString());
     assertThat(quorate.output("sh \"$SCRIPT\" pki a,192.0.2.1 && find pki -type f").lines())
         .containsExactlyInAnyOrder(
-            "pki/.gitignore", "pki/ca.pem", "pki/ca.key", "pki/a/cert.pem", "pki/a/key.pem", "pki/a/names");
+            "pki/.gitignore",
+            "pki/ca.pem",
+            "pki/ca.key",
+            "pki/a/cert.pem",
+            "pki/a/key.pem",
+            "pki/a/names");
   }
 }

@@ -51,8 +51,8 @@ public final class Accounts {
   }
 
   /**
-   * Those accounts whose hash is still on a line of an invalid file, outside a comment. A valid line
-   * can reduce the rights of its account, but not extend them.
+   * Those accounts whose hash is still on a line of an invalid file, outside a comment. A valid
+   * line can reduce the rights of its account, but not extend them.
    */
   Accounts retain(String text) {
     Accounts retained = new Accounts();

@@ -126,13 +126,17 @@ public final class Credentials {
         tokens == null
             ? null
             : new WatchedFiles<>(
-                Map.of("CLUSTER_TOKEN_FILE", tokens), texts -> ClusterTokens.read(texts.get(0)), (valid, texts) -> valid.retain(texts.get(0)));
+                Map.of("CLUSTER_TOKEN_FILE", tokens),
+                texts -> ClusterTokens.read(texts.get(0)),
+                (valid, texts) -> valid.retain(texts.get(0)));
     Path clients = settings.accounts();
     this.accounts =
         clients == null
             ? null
             : new WatchedFiles<>(
-                Map.of("AUTH_FILE", clients), texts -> Accounts.read(texts.get(0)), (valid, texts) -> valid.retain(texts.get(0)));
+                Map.of("AUTH_FILE", clients),
+                texts -> Accounts.read(texts.get(0)),
+                (valid, texts) -> valid.retain(texts.get(0)));
     this.anonymous = newAnonymous();
   }
 

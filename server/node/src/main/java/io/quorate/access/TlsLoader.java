@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds a node's TLS contexts from the texts of its files, at the start and after each change. */
-final class TlsLoader implements WatchedFiles.Parser<TlsContexts>, WatchedFiles.Revoker<TlsContexts> {
+final class TlsLoader
+    implements WatchedFiles.Parser<TlsContexts>, WatchedFiles.Revoker<TlsContexts> {
   private static final Logger LOG = LoggerFactory.getLogger(TlsLoader.class);
 
   private final Credentials.Settings settings;
@@ -64,8 +65,8 @@ final class TlsLoader implements WatchedFiles.Parser<TlsContexts>, WatchedFiles.
   }
 
   /**
-   * Stops trusting the CAs that TLS_CA no longer has, unless the node's own certificate needs one of
-   * them: the files of a new CA and a new certificate may arrive one by one.
+   * Stops trusting the CAs that TLS_CA no longer has, unless the node's own certificate needs one
+   * of them: the files of a new CA and a new certificate may arrive one by one.
    */
   @Override
   public TlsContexts retain(TlsContexts valid, List<String> texts) {

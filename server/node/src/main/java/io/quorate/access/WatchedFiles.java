@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A value parsed from files and reloaded when they change. While the files are invalid, the last
- * valid value stays in effect, without the access that they no longer grant. Any thread may read the value; only one may poll.
+ * valid value stays in effect, without the access that they no longer grant. Any thread may read
+ * the value; only one may poll.
  */
 final class WatchedFiles<T> {
 
@@ -66,7 +67,8 @@ final class WatchedFiles<T> {
   /**
    * @param files keyed by the variables that name them
    */
-  WatchedFiles(Map<String, Path> files, Parser<T> parser, Revoker<T> revoker) throws UnusableFileException {
+  WatchedFiles(Map<String, Path> files, Parser<T> parser, Revoker<T> revoker)
+      throws UnusableFileException {
     this.files = files;
     this.parser = parser;
     this.revoker = revoker;

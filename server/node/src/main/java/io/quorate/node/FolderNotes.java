@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A user's {@link FolderNote}s. They are written to {@code $XDG_STATE_HOME/quorate} if that variable
- * is set. Otherwise they go to {@code ~/.local/state/quorate}, or for a user who cannot write there,
- * to {@code /var/tmp/quorate-USER}. All three are read, because two starts may differ in more than
- * their working directory.
+ * A user's {@link FolderNote}s. They are written to {@code $XDG_STATE_HOME/quorate} if that
+ * variable is set. Otherwise they go to {@code ~/.local/state/quorate}, or for a user who cannot
+ * write there, to {@code /var/tmp/quorate-USER}. All three are read, because two starts may differ
+ * in more than their working directory.
  */
 final class FolderNotes {
 

@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the default data folder, which depends on the working directory, from becoming a second copy
- * of a member. The leader would fill that copy. Back on its first folder, the member would then vote
- * without the writes that it has acknowledged in between, and a confirmed write could be lost.
+ * Keeps the default data folder, which depends on the working directory, from becoming a second
+ * copy of a member. The leader would fill that copy. Back on its first folder, the member would
+ * then vote without the writes that it has acknowledged in between, and a confirmed write could be
+ * lost.
  *
  * <p>The cluster cannot tell such a start from the loss of a disk, so each member notes its folder
  * on its own machine. A folder that DATA_DIR names is noted too, but never refused. Where a second
@@ -91,7 +92,9 @@ final class UsualFolder {
     return own.isEmpty() || (own.get().isBinding() && own.get().id() == cluster.get().id());
   }
 
-  /** {@link ClusterIdentity#NONE} for a folder that is gone or has never joined; empty if unknown. */
+  /**
+   * {@link ClusterIdentity#NONE} for a folder that is gone or has never joined; empty if unknown.
+   */
   private static Optional<ClusterIdentity> clusterOf(Path folder) {
     try {
       return Optional.of(ClusterFile.read(FileSystemStorage.of(folder)));

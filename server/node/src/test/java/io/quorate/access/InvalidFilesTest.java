@@ -189,16 +189,14 @@ final class InvalidFilesTest {
   /** The node of the folder. It also trusts the test's first CA, so only its peer can refuse. */
   private WatchedFiles<TlsContexts> contexts(Path folder) throws Exception {
     Path authorities = folder.resolve("ca.pem");
-    Files.copy(
-        directory.resolve("ca.pem"), authorities, StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(directory.resolve("ca.pem"), authorities, StandardCopyOption.REPLACE_EXISTING);
     return Objects.requireNonNull(
         Credentials.tls(TestAuthority.settings(Tls.REQUIRED, folder, null), null));
   }
 
   private static Optional<String> handshakeFailure(TlsContexts server, TlsContexts client) {
     return Optional.ofNullable(
-        SelfHandshake.failure(
-            Objects.requireNonNull(server.server()), client.client(), null));
+        SelfHandshake.failure(Objects.requireNonNull(server.server()), client.client(), null));
   }
 
   private void settle() {

@@ -30,7 +30,8 @@ final class UsualFolderTest {
 
   private static final ClusterIdentity CLUSTER = new ClusterIdentity(1, 0, null, 0);
   private static final ClusterIdentity OTHER_CLUSTER = new ClusterIdentity(2, 0, null, 0);
-  private static final String LISTED = "NODE_URL=http://127.0.0.1:8080 CLUSTER_URLS=http://127.0.0.1:8080,";
+  private static final String LISTED =
+      "NODE_URL=http://127.0.0.1:8080 CLUSTER_URLS=http://127.0.0.1:8080,";
 
   @TempDir private Path root = Path.of("");
   private final Map<String, String> shell = new HashMap<>();
@@ -118,7 +119,8 @@ final class UsualFolderTest {
   void restoredFolderBeginsANewCluster() throws Exception {
     join("old", "");
     store(
-        "restored", ClusterIdentity.restoredFrom(new ClusterIdentity.Backup(1, new Revision(1, 1))));
+        "restored",
+        ClusterIdentity.restoredFrom(new ClusterIdentity.Backup(1, new Revision(1, 1))));
 
     assertThat(starts("restored", "")).isTrue();
   }

@@ -30,8 +30,8 @@ public final class Jars {
   }
 
   /**
-   * Prepares a command whose environment is {@code variables} and what nodes inherit. Its nodes leave
-   * no notes in the real home.
+   * Prepares a command whose environment is {@code variables} and what nodes inherit. Its nodes
+   * leave no notes in the real home.
    */
   public static ProcessBuilder builder(List<String> command, Map<String, String> variables) {
     Map<String, String> environment = new LinkedHashMap<>(NodeProcess.inheritedVariables());

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * Keeps data and secrets out of a Git repository in which a command happens to run. Only for folders
- * that Quorate has created: in one of the user's, the file would hide the user's own work.
+ * Keeps data and secrets out of a Git repository in which a command happens to run. Only for
+ * folders that Quorate has created: in one of the user's, the file would hide the user's own work.
  */
 public final class GitIgnore {
 
