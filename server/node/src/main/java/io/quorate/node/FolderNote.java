@@ -20,14 +20,16 @@ import java.util.stream.Collectors;
  *
  * <pre>
  *  folder                           a file URI, which keeps the path's bytes in any locale
- *  sequence                         a decimal number
+ *  sequence, cluster, incarnation   decimal numbers
  *  url, listening, wildcard, peers  the {@link MemberAddress}; peers are comma-separated
  * </pre>
  *
  * @param folder a real path
  * @param sequence orders the starts of one member, which the clock might not
+ * @param cluster the ID of the data's cluster; 0 until the node has joined
+ * @param incarnation the ID of the data, which stays when the folder is moved
  */
-record FolderNote(Path folder, long sequence, MemberAddress member) {
+record FolderNote(Path folder, long sequence, long cluster, long incarnation, MemberAddress member) {
 
   /** The same for each start of a member on one folder. Begins with the member's port. */
   String fileName() {
@@ -44,6 +46,8 @@ record FolderNote(Path folder, long sequence, MemberAddress member) {
     Properties fields = new Properties();
     fields.setProperty("folder", folder.toUri().toString());
     fields.setProperty("sequence", Long.toString(sequence));
+    fields.setProperty("cluster", Long.toString(cluster));
+    fields.setProperty("incarnation", Long.toString(incarnation));
     fields.setProperty("url", member.url());
     fields.setProperty("listening", member.listening());
     fields.setProperty("wildcard", Boolean.toString(member.isWildcard()));
@@ -60,6 +64,8 @@ record FolderNote(Path folder, long sequence, MemberAddress member) {
       return new FolderNote(
           Path.of(URI.create(fields.getProperty("folder", ""))),
           Long.parseLong(fields.getProperty("sequence", "")),
+          Long.parseLong(fields.getProperty("cluster", "")),
+          Long.parseLong(fields.getProperty("incarnation", "")),
           new MemberAddress(
               fields.getProperty("url", ""),
               fields.getProperty("listening", ""),

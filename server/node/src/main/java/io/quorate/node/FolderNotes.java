@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class FolderNotes {
     }
   }
 
-  /** The notes of all nodes that a leader could take for this member. */
+  /** The notes of all nodes that a leader could take for this member, newest first. */
   List<FolderNote> of(MemberAddress member) {
     List<FolderNote> notes = new ArrayList<>();
     for (Path directory : existingDirectories()) {
@@ -76,6 +77,7 @@ final class FolderNotes {
         LOG.warn("cannot read the notes in {}: {}", directory, FileFailure.describe(unreadable));
       }
     }
+    notes.sort(Comparator.comparingLong(FolderNote::sequence).reversed());
     return notes;
   }
 

@@ -130,10 +130,10 @@ final class NodeRuntime {
   }
 
   /**
-   * @param onDataOpened runs once the node has accepted its data, and before it replicates
+   * @param onData runs when the node has accepted its data, before it replicates, and whenever it has stored its cluster's ID
    */
   static NodeRuntime start(
-      NodeConfig config, Consumer<Throwable> failureHandler, Runnable onDataOpened)
+      NodeConfig config, Consumer<Throwable> failureHandler, Runnable onData)
       throws CannotStartException, InvalidVariableException {
     long startedNanos = System.nanoTime();
     Transport transport =
@@ -178,7 +178,7 @@ final class NodeRuntime {
               listening,
               startedNanos,
               failureHandler,
-              onDataOpened);
+              onData);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
       if (credentials.tls() != Credentials.Tls.OFF) {
@@ -220,7 +220,7 @@ final class NodeRuntime {
       Channel listening,
       long startedNanos,
       Consumer<Throwable> failureHandler,
-      Runnable onDataOpened)
+      Runnable onData)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     Addresses addresses = Addresses.of(config, port);
@@ -242,13 +242,13 @@ final class NodeRuntime {
                 owner,
                 random.nextLong(),
                 progress,
-                DamageHandler.of(config, http::reportPeers));
+                DamageHandler.of(config, http::reportPeers), onData);
     NodeState state = disk == null ? newState.get() : disk.state();
     Optional<String> refusal = StoredMembers.check(config, addresses.forNodes(), state);
     if (refusal.isPresent()) {
       throw new CannotStartException(refusal.get());
     }
-    onDataOpened.run();
+    onData.run();
     long incarnation = disk == null ? random.nextLong() : disk.incarnation();
     Identity identity =
         new Identity(

@@ -107,16 +107,16 @@ record NodeStorage(
       Executor loop,
       long newIncarnation,
       ReadProgress progress,
-      DamageHandler onDamage)
+      DamageHandler onDamage, Runnable onClusterStored)
       throws CannotStartException {
     try {
       try {
-        return replay(config, path, newState.get(), loop, newIncarnation, progress);
+        return replay(config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
       } catch (CorruptionException damage) {
         if (!onDamage.trySetAside(path, damage)) {
           throw damage;
         }
-        return replay(config, path, newState.get(), loop, newIncarnation, progress);
+        return replay(config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
       }
     } catch (RefusedException refused) {
       throw new CannotStartException("DATA_DIR: " + refused.getMessage());
@@ -150,7 +150,7 @@ record NodeStorage(
       NodeState state,
       Executor loop,
       long newIncarnation,
-      ReadProgress progress)
+      ReadProgress progress, Runnable onClusterStored)
       throws RefusedException, CorruptionException, IOException {
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
@@ -170,7 +170,7 @@ record NodeStorage(
       }
       state.attach(log);
       log.migrate(state);
-      state.clusterIdentity().attach(cluster, new ClusterStore(directory));
+      state.clusterIdentity().attach(cluster, new ClusterStore(directory, onClusterStored));
       LogThreads threads = new LogThreads(log, loop);
       SnapshotTrigger snapshots = SnapshotTrigger.attach(log, state, threads::beginSnapshot);
       Persistence persistence =

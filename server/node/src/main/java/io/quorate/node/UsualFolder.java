@@ -2,6 +2,9 @@ package io.quorate.node;
 
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.directory.ClusterFile;
+import io.quorate.log.directory.DataDirectory;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.FileSystemStorage;
@@ -11,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class UsualFolder {
 
   private static final Logger LOG = LoggerFactory.getLogger(UsualFolder.class);
+
+  /** In place of an ID that a folder lacks, or that cannot be read. */
+  private static final long UNKNOWN = 0;
 
   private final NodeConfig config;
   private final Path folder;
@@ -56,26 +61,51 @@ final class UsualFolder {
     if (!config.hasDefaultDirectory() || !config.isClustered()) {
       return;
     }
+    List<FolderNote> newestFirst = notes.of(member);
+    Optional<Path> usual = usualElsewhere(newestFirst);
+    if (usual.isPresent()) {
+      throw new CannotStartException(
+          "DATA_DIR: is not set, and this node's usual folder is "
+              + usual.get()
+              + "; a second copy below this working directory could lose confirmed writes, so"
+              + " set DATA_DIR to the usual folder, or to a new one for an unrelated cluster");
+    }
+    Optional<FolderNote> successor = successorOf(folder, newestFirst);
+    if (successor.isPresent()) {
+      throw new CannotStartException(
+          "DATA_DIR: is not set, and "
+              + folder
+              + " has an outdated copy, because this node has since run on other data in "
+              + successor.get().folder()
+              + "; move the copy away so that the leader refills this node, or name it in DATA_DIR"
+              + " if no other member has data");
+    }
+  }
+
+  /** Another folder that has this member's current data. */
+  private Optional<Path> usualElsewhere(List<FolderNote> newestFirst) {
     Optional<ClusterIdentity> own =
         clusterOf(folder).filter(cluster -> cluster.isBinding() || cluster.isFreshlyRestored());
-    List<FolderNote> newestFirst =
-        notes.of(member).stream()
-            // Data knows its cluster. Without data, only the variables hint at one.
-            .filter(note -> own.isPresent() || member.mayShareClusterWith(note.member()))
-            .sorted(Comparator.comparingLong(FolderNote::sequence).reversed())
-            .toList();
-    for (FolderNote note : newestFirst) {
-      if (isOwn(note)) {
-        return;
-      }
-      if (hasSameMember(note.folder(), own)) {
-        throw new CannotStartException(
-            "DATA_DIR: is not set, and this node's usual folder is "
-                + note.folder()
-                + "; a second copy below this working directory could lose confirmed writes, so"
-                + " set DATA_DIR to the usual folder, or to a new one for an unrelated cluster");
-      }
+    return newestFirst.stream()
+        // Data knows its cluster. Without data, only the variables hint at one.
+        .filter(note -> own.isPresent() || member.mayShareClusterWith(note.member()))
+        .takeWhile(note -> !isOwn(note))
+        .map(FolderNote::folder)
+        .filter(other -> hasSameMember(other, own) && successorOf(other, newestFirst).isEmpty())
+        .findFirst();
+  }
+
+  /** The note of other data that has replaced the data in this folder, even if it is gone now. */
+  private static Optional<FolderNote> successorOf(Path folder, List<FolderNote> newestFirst) {
+    long cluster = clusterIdOf(folder);
+    long incarnation = incarnationOf(folder);
+    if (cluster == UNKNOWN || incarnation == UNKNOWN) {
+      return Optional.empty();
     }
+    return newestFirst.stream()
+        .filter(note -> note.cluster() == cluster)
+        .findFirst()
+        .filter(latest -> latest.incarnation() != incarnation);
   }
 
   /**
@@ -105,6 +135,19 @@ final class UsualFolder {
     }
   }
 
+  private static long clusterIdOf(Path folder) {
+    return clusterOf(folder).map(ClusterIdentity::id).orElse(UNKNOWN);
+  }
+
+  private static long incarnationOf(Path folder) {
+    try {
+      DirectoryIdentity identity = DataDirectory.identity(FileSystemStorage.of(folder));
+      return identity == null ? UNKNOWN : identity.incarnation();
+    } catch (RefusedException | CorruptionException | IOException unreadable) {
+      return UNKNOWN;
+    }
+  }
+
   private boolean isOwn(FolderNote note) {
     try {
       return Files.isSameFile(note.folder(), folder);
@@ -115,19 +158,23 @@ final class UsualFolder {
 
   /**
    * Notes the folder. Call it once the node has opened the folder, because a start that fails must
-   * change nothing, and before the node acknowledges a write.
+   * change nothing, and again when the node has stored its cluster's ID.
    */
   void remember() {
     List<FolderNote> earlier = notes.of(member);
     if (config.isClustered()) {
-      save(earlier.stream().mapToLong(FolderNote::sequence).max().orElse(0) + 1);
+      save(earlier.isEmpty() ? 1 : earlier.get(0).sequence() + 1);
+    } else {
+      // A single node never joins a cluster, so its folder needs no note.
+      earlier.stream().filter(this::isOwn).forEach(this::forget);
     }
-    earlier.stream().filter(this::isObsolete).forEach(this::forget);
+    // The latest folder that is gone may still show that an older copy is outdated.
+    earlier.stream().filter(note -> Files.notExists(note.folder())).skip(1).forEach(this::forget);
   }
 
   private void save(long sequence) {
     try {
-      notes.save(new FolderNote(folder.toRealPath(), sequence, member));
+      notes.save(new FolderNote(folder.toRealPath(), sequence, clusterIdOf(folder), incarnationOf(folder), member));
     } catch (IOException failed) {
       // Containers and services often have nowhere to write, but they name their folder.
       if (config.hasDefaultDirectory()) {
@@ -137,11 +184,6 @@ final class UsualFolder {
             folder);
       }
     }
-  }
-
-  /** A single node never joins a cluster, so its folder needs no note. */
-  private boolean isObsolete(FolderNote note) {
-    return Files.notExists(note.folder()) || (!config.isClustered() && isOwn(note));
   }
 
   private void forget(FolderNote note) {

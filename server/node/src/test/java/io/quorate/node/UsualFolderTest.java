@@ -36,6 +36,7 @@ final class UsualFolderTest {
   @TempDir private Path root = Path.of("");
   private final Map<String, String> shell = new HashMap<>();
   private String user = "";
+  private long incarnations;
 
   @BeforeEach
   void createHome() throws IOException {
@@ -196,43 +197,55 @@ final class UsualFolderTest {
 
   /**
    * Starts a member with and without DATA_DIR, and deletes and moves its latest folder. The default
-   * must start on that folder, and elsewhere only if no copy is left.
+   * must start on that folder, in an empty one if that folder is gone, and nowhere else.
    */
   private List<String> deviations(long seed, boolean losesNotes) throws Exception {
     Random random = new Random(seed);
     List<String> deviations = new ArrayList<>();
-    List<String> copies = new ArrayList<>(); // the latest is first
-    for (int step = 0; step < 60; step++) {
+    String latest = "folder-0";
+    for (int step = 0; step < 40; step++) {
       String folder = "folder-" + random.nextInt(4);
-      int action = random.nextInt(8);
+      boolean isEmpty = Files.notExists(root.resolve(folder));
+      boolean isLatestGone = Files.notExists(root.resolve(latest));
+      int action = random.nextInt(6);
       if (action == 0) {
-        for (String copy : copies) {
-          delete(copy);
-        }
-        copies.clear();
+        delete(latest);
         continue;
       }
-      if (action == 1 && !copies.isEmpty() && !copies.contains(folder)) {
-        Files.move(root.resolve(copies.get(0)), root.resolve(folder));
-        copies.set(0, folder);
-        start(folder, "DATA_DIR=/named");
+      if (action == 1 && isEmpty && !isLatestGone) {
+        Files.move(root.resolve(latest), root.resolve(folder));
+        latest = folder;
       }
       boolean isNamed = action == 2;
-      boolean expected = isNamed || copies.isEmpty() || copies.get(0).equals(folder);
-      boolean started = starts(folder, isNamed ? "DATA_DIR=/named" : "");
+      boolean expected = isNamed || folder.equals(latest) || (isEmpty && isLatestGone);
+      String variables = isNamed ? "DATA_DIR=/named" : "";
+      boolean started = starts(folder, variables);
       if (started != expected) {
-        deviations.add("step " + step + " in " + folder + " with " + copies);
+        deviations.add("step " + step + " in " + folder + " after " + latest);
       }
       if (started) {
-        store(folder, CLUSTER);
-        copies.remove(folder);
-        copies.add(0, folder);
+        join(folder, variables);
+        latest = folder;
       }
       if (losesNotes) {
         delete("home/.local");
       }
     }
     return deviations;
+  }
+
+  @Test
+  void copyThatIsPutBackAfterARefillIsRefused() throws Exception {
+    join("usual", "");
+    Files.move(root.resolve("usual"), root.resolve("aside"));
+    join("usual", "");
+    delete("usual");
+    Files.move(root.resolve("aside"), root.resolve("usual"));
+
+    assertThatThrownBy(() -> start("usual", ""))
+        .hasMessageContainingAll("outdated copy", "move the copy away");
+    delete("usual");
+    assertThat(starts("usual", "")).isTrue();
   }
 
   @Test
@@ -261,14 +274,15 @@ final class UsualFolderTest {
   }
 
   private void join(String folder, String variables) throws Exception {
-    start(folder, variables);
+    UsualFolder usual = start(folder, variables);
     store(folder, CLUSTER);
+    usual.remember();
   }
 
   /**
    * @param variables separated by spaces
    */
-  private void start(String folder, String variables) throws Exception {
+  private UsualFolder start(String folder, String variables) throws Exception {
     Map<String, String> environment = new HashMap<>();
     for (String variable : variables.split(" ", -1)) {
       String[] parts = variable.split("=", 2);
@@ -282,10 +296,11 @@ final class UsualFolderTest {
     usual.check();
     OwnerOnly.createDirectory(root.resolve(folder));
     usual.remember();
+    return usual;
   }
 
   private void store(String folder, ClusterIdentity cluster) throws Exception {
-    try (DataDirectory directory = DataDirectory.open(root.resolve(folder), 1, 1)) {
+    try (DataDirectory directory = DataDirectory.open(root.resolve(folder), 1, ++incarnations)) {
       directory.storeCluster(cluster);
     }
   }

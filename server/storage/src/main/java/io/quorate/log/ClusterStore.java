@@ -18,10 +18,12 @@ public final class ClusterStore implements Predicate<ClusterIdentity> {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DataDirectory directory;
+  private final Runnable onStored;
   private boolean failing;
   private long failedNanos;
 
-  public ClusterStore(DataDirectory directory) {
+  public ClusterStore(DataDirectory directory, Runnable onStored) {
+    this.onStored = onStored;
     this.directory = directory;
   }
 
@@ -34,6 +36,7 @@ public final class ClusterStore implements Predicate<ClusterIdentity> {
     try {
       directory.storeCluster(identity);
       failing = false;
+      onStored.run();
     } catch (IOException failed) {
       if (!failing) {
         LOG.warn("cannot store the cluster ID, and will try again: {}", failed.toString());
