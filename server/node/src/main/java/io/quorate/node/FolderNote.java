@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
  * @param cluster the ID of the data's cluster; 0 until the node has joined
  * @param incarnation the ID of the data, which stays when the folder is moved
  */
-record FolderNote(Path folder, long sequence, long cluster, long incarnation, MemberAddress member) {
+record FolderNote(
+    Path folder, long sequence, long cluster, long incarnation, MemberAddress member) {
 
   /** The same for each start of a member on one folder. Begins with the member's port. */
   String fileName() {

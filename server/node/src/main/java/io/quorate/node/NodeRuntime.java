@@ -130,10 +130,10 @@ final class NodeRuntime {
   }
 
   /**
-   * @param onData runs when the node has accepted its data, before it replicates, and whenever it has stored its cluster's ID
+   * @param onData runs when the node has accepted its data, before it replicates, and whenever it
+   *     has stored its cluster's ID
    */
-  static NodeRuntime start(
-      NodeConfig config, Consumer<Throwable> failureHandler, Runnable onData)
+  static NodeRuntime start(NodeConfig config, Consumer<Throwable> failureHandler, Runnable onData)
       throws CannotStartException, InvalidVariableException {
     long startedNanos = System.nanoTime();
     Transport transport =
@@ -242,7 +242,8 @@ final class NodeRuntime {
                 owner,
                 random.nextLong(),
                 progress,
-                DamageHandler.of(config, http::reportPeers), onData);
+                DamageHandler.of(config, http::reportPeers),
+                onData);
     NodeState state = disk == null ? newState.get() : disk.state();
     Optional<String> refusal = StoredMembers.check(config, addresses.forNodes(), state);
     if (refusal.isPresent()) {

@@ -107,16 +107,19 @@ record NodeStorage(
       Executor loop,
       long newIncarnation,
       ReadProgress progress,
-      DamageHandler onDamage, Runnable onClusterStored)
+      DamageHandler onDamage,
+      Runnable onClusterStored)
       throws CannotStartException {
     try {
       try {
-        return replay(config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
+        return replay(
+            config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
       } catch (CorruptionException damage) {
         if (!onDamage.trySetAside(path, damage)) {
           throw damage;
         }
-        return replay(config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
+        return replay(
+            config, path, newState.get(), loop, newIncarnation, progress, onClusterStored);
       }
     } catch (RefusedException refused) {
       throw new CannotStartException("DATA_DIR: " + refused.getMessage());
@@ -150,7 +153,8 @@ record NodeStorage(
       NodeState state,
       Executor loop,
       long newIncarnation,
-      ReadProgress progress, Runnable onClusterStored)
+      ReadProgress progress,
+      Runnable onClusterStored)
       throws RefusedException, CorruptionException, IOException {
     DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {

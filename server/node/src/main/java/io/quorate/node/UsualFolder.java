@@ -3,11 +3,11 @@ package io.quorate.node;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.directory.ClusterFile;
 import io.quorate.log.directory.DataDirectory;
-import io.quorate.log.storage.DirectoryIdentity;
-import io.quorate.log.storage.RefusedException;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
 import io.quorate.log.storage.FileFailure;
 import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -174,7 +174,9 @@ final class UsualFolder {
 
   private void save(long sequence) {
     try {
-      notes.save(new FolderNote(folder.toRealPath(), sequence, clusterIdOf(folder), incarnationOf(folder), member));
+      notes.save(
+          new FolderNote(
+              folder.toRealPath(), sequence, clusterIdOf(folder), incarnationOf(folder), member));
     } catch (IOException failed) {
       // Containers and services often have nowhere to write, but they name their folder.
       if (config.hasDefaultDirectory()) {
