@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ClusterHistory } from '../../main/resources/io/quorate/http/page/history.js';
-import { incidentsOf } from '../../main/resources/io/quorate/http/page/incidents.js';
+import { incidentsOf, leaderlessText } from '../../main/resources/io/quorate/http/page/incidents.js';
 import { lanesOf } from '../../main/resources/io/quorate/http/page/lanes.js';
 
 /** @import { EventReport, Fault, Role, RoleSpan, TimelineNode } from '../../main/resources/io/quorate/http/page/types.js' */
@@ -122,4 +122,14 @@ test('what a node that was cut off took for an outage is dropped', () => {
 test('seeking back in a saved session forgets what came later', () => {
   const outages = [{ from_ms: 5000, to_ms: 5600, ongoing: false, estimated: false }];
   assert.deepEqual(merged({ outages }, { now_ms: 4000 }).outages, []);
+});
+
+test('a page that opens during an outage counts from its beginning, and marks what it has only seen in part', () => {
+  const ended = { from_ms: 0, to_ms: 500, ongoing: false, estimated: false };
+  const outages = [ended, { from_ms: 1000, to_ms: 89_000, ongoing: true, estimated: true }];
+  const history = merged({ now_ms: 89_000, nodes: [node('a', { state: 'unreachable' })], outages });
+  assert.equal(leaderlessText(history.outages), 'No leader for at least 88 s');
+  assert.equal(leaderlessText([ended]), 'Waiting for a leader');
+  assert.match(incidentsOf(history, ALWAYS)[1]?.text ?? '', /for at least 88 s so far/);
+  assert.ok(lanesOf(history, [], ALWAYS)[0]?.segments.find(({ kind }) => kind === 'down')?.isLowerBound);
 });

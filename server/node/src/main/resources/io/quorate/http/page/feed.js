@@ -20,7 +20,7 @@ export function whileVisible(open) {
 
 /**
  * @param {(figures: object) => void} arrived
- * @param {(sinceMs: number) => void} missing called when no figures have arrived for this long
+ * @param {() => void} missing called repeatedly while no figures arrive
  */
 export function follow(arrived, missing) {
   let last = performance.now();
@@ -46,7 +46,7 @@ export function follow(arrived, missing) {
     const closed = !source || source.readyState === EventSource.CLOSED;
     // A partitioned leader goes silent without closing the stream.
     if (now - tried > (closed ? RETRY_MS : 2 * SILENCE_MS) && (closed || now - last > SILENCE_MS)) open();
-    if (now - last > SILENCE_MS) missing(now - last);
+    if (now - last > SILENCE_MS) missing();
   }, 250);
   open();
 }

@@ -75,19 +75,27 @@ export function nodeText(text) {
   return printable(withShortNames(text.replace(PROBLEM_KIND, '').replace(LEADERSHIP_ID, 'epoch $1')));
 }
 
-/** @param {number} ms */
-export function duration(ms) {
+/**
+ * @param {number} ms
+ * @param {(amount: number) => number} round
+ */
+export function duration(ms, round = Math.round) {
   const seconds = ms / 1000;
   if (seconds < 1) {
-    return `${Math.round(ms)} ms`;
+    return `${round(ms)} ms`;
   }
   if (seconds < 120) {
-    return `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`;
+    return seconds < 10 ? `${(round(ms / 100) / 10).toFixed(1)} s` : `${round(seconds)} s`;
   }
   if (seconds < 7200) {
-    return `${Math.round(seconds / 60)} min`;
+    return `${round(seconds / 60)} min`;
   }
-  return seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} days`;
+  return seconds < 172_800 ? `${round(seconds / 3600)} h` : `${round(seconds / 86_400)} days`;
+}
+
+/** @param {number} ms a lower bound, which rounding must not raise */
+export function atLeast(ms) {
+  return `at least ${duration(ms, Math.floor)}`;
 }
 
 /**

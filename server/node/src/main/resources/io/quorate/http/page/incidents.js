@@ -1,6 +1,6 @@
 // Finds the outages and elections in the history, for the timeline's close-up.
 
-import { clockTime, duration, nodeText } from './format.js';
+import { atLeast, clockTime, duration, nodeText } from './format.js';
 import { intervalOf, overlap } from './history.js';
 import { compareIds, shortName } from './names.js';
 
@@ -34,6 +34,16 @@ export function incidentsOf(history, range) {
 }
 
 /**
+ * Says for how long the cluster has had no leader. That is a lower bound, because nodes that have restarted do not
+ * know when the outage began.
+ * @param {Outage[]} outages of a current report
+ */
+export function leaderlessText(outages) {
+  const outage = outages.find(({ ongoing }) => ongoing);
+  return outage ? `No leader for ${atLeast(outage.to_ms - outage.from_ms)}` : 'Waiting for a leader';
+}
+
+/**
  * @param {ClusterEvent} event
  * @param {Outage} outage
  */
@@ -50,8 +60,8 @@ function ofOutage(outage, events) {
   const { from_ms: from, to_ms: to, ongoing, estimated, isCutShort } = outage;
   const results = events.filter(event => RESULTS.includes(event.kind) && isDuring(event, outage));
   const result = (ongoing ? undefined : results.findLast(event => event.kind === 'election_won')) ?? results.at(-1);
-  const about = estimated ? 'about ' : '';
-  const length = `${isCutShort ? 'at least ' : about}${duration(to - from)}${ongoing ? ' so far' : ''}`;
+  const measured = `${estimated ? 'about ' : ''}${duration(to - from)}`;
+  const length = `${isCutShort || ongoing ? atLeast(to - from) : measured}${ongoing ? ' so far' : ''}`;
   // A node that is cut off cannot tell whether the others have a leader.
   const claim = ongoing && estimated ? 'No leader is known to confirm writes' : 'No leader could confirm writes';
   return {

@@ -1,7 +1,7 @@
 // When the open key expires, who holds it as a lock or a lease, who waits for it, and who has written or deleted it.
 
 import { byId, counted, element } from './dom.js';
-import { clientName, duration, printable, timestamp } from './format.js';
+import { atLeast, clientName, duration, printable, timestamp } from './format.js';
 import { shortName } from './names.js';
 import { inspect, Poller } from './poll.js';
 import { render } from './render.js';
@@ -155,7 +155,7 @@ function heldSince({ held_ms: heldMs, held_at_least: isLowerBound }, isOfLease) 
   const since = timestamp(Math.floor((Date.now() - heldMs) / MINUTE_MS) * MINUTE_MS).replace(/:00$/, '');
   const opening = isOfLease ? 'The lease has been held since' : 'Since';
   return isLowerBound
-    ? `${opening} ${since} or earlier, for at least ${duration(heldMs)}.`
+    ? `${opening} ${since} or earlier, for ${atLeast(heldMs)}.`
     : `${opening} ${since}, for ${duration(heldMs)}.`;
 }
 

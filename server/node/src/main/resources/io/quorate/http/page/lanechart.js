@@ -1,7 +1,7 @@
 // Draws a lane for each node, with its roles, votes and faults, and the outages across all lanes.
 
 import { shape, textWidth } from './dom.js';
-import { clockTime, duration, nodeText } from './format.js';
+import { atLeast, clockTime, duration, nodeText } from './format.js';
 import { overlap } from './history.js';
 import { placeLabels } from './labels.js';
 import { shortName, withShortNames } from './names.js';
@@ -143,13 +143,14 @@ export class LaneChart {
    * @param {number[]} arrows
    */
   #segment(segment, y, arrows) {
-    const { kind, labels, estimated } = segment;
+    const { kind, labels, estimated, isLowerBound } = segment;
     const { x, width } = this.scale.extent(segment, kind === 'candidate' ? 4 : 1);
     const free = widestPart(x, x + width, arrows);
     const label = labels
       .map(text => (estimated ? `~ ${text}` : text))
       .find(text => textWidth(text, FONT) + 12 < free.width);
-    const length = segment.from_ms > 0 ? `, for ${duration(segment.to_ms - segment.from_ms)}` : '';
+    const describe = isLowerBound ? atLeast : duration;
+    const length = segment.from_ms > 0 ? `, for ${describe(segment.to_ms - segment.from_ms)}` : '';
     return shape(
       'g',
       { class: `role ${kind}${estimated ? ' estimated' : ''}` },
@@ -187,7 +188,7 @@ export class LaneChart {
       ...this.scale.extent(outage, 2),
       at: outage.from_ms,
       lengthMs: outage.to_ms - outage.from_ms,
-      text: `outage ${outage.estimated ? '~' : ''}${duration(outage.to_ms - outage.from_ms)}${outage.isCutShort ? ' or more' : ''}`,
+      text: `outage ${outage.estimated ? '~' : ''}${duration(outage.to_ms - outage.from_ms, outage.isCutShort ? Math.floor : Math.round)}${outage.isCutShort ? ' or more' : ''}`,
     }));
     return shape(
       'g',

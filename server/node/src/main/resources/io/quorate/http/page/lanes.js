@@ -6,7 +6,7 @@ import { compareIds } from './names.js';
 /** @import { ClusterHistory, NodeHistory } from './history.js' */
 /** @import { Fault, Interval, RoleSpan } from './types.js' */
 
-/** @typedef {Interval & {kind: string, labels: string[], estimated?: boolean}} Segment The longest label is first. */
+/** @typedef {Interval & {kind: string, labels: string[], estimated?: boolean, isLowerBound?: boolean}} Segment The longest label is first. */
 /** @typedef {{id: string, segments: Segment[], faults: Fault[]}} Lane */
 
 const ROLE_LABELS = {
@@ -40,7 +40,7 @@ export function lanesOf(history, faults, range) {
       const segments = flatten(
         [
           ...unknownSegments(node, history.nowMs),
-          ...node.absences.map(absence => ({ ...absence, kind: 'down', labels: ABSENCE_LABELS })),
+          ...node.absences.map(absenceSegment),
           ...node.roles.filter(span => span.estimated).map(roleSegment),
           ...node.roles.filter(span => !span.estimated).map(roleSegment),
           ...faultSegments(own, history.nowMs),
@@ -61,6 +61,15 @@ function roleSegment(span) {
     kind: span.role,
     labels: span.role === 'leader' ? [`leader, epoch ${span.epoch}`, ...labels] : labels,
   };
+}
+
+/**
+ * The page knows of an absence only while it polls, so the node may have been down before.
+ * @param {Interval} absence
+ * @returns {Segment}
+ */
+function absenceSegment(absence) {
+  return { ...absence, kind: 'down', labels: ABSENCE_LABELS, isLowerBound: true };
 }
 
 /**

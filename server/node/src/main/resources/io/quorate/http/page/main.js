@@ -12,6 +12,7 @@ import { dated, failureText, nodeText, sentence } from './format.js';
 import { guard, injectsDelay } from './guard.js';
 import { HealthView } from './healthview.js';
 import { ClusterHistory } from './history.js';
+import { leaderlessText } from './incidents.js';
 import { Keys } from './keys.js';
 import { Leadership } from './leadership.js';
 import { learnNames, shortName, withShortNames } from './names.js';
@@ -120,8 +121,11 @@ let statusPending = false;
 let figuresArrived = 0;
 let explainedAt = 0;
 
+/** The outages that the nodes know; empty if figures or a failed request have outdated the latest report. */
+let outages = [];
+
 /** Explains why no figures arrive: there is no leader, this node cannot reach it, or this node is down. */
-async function explain(silence) {
+async function explain() {
   staleNotice.markStale(!picture.faults);
   picture.markStale();
   // The last headline would stay until the status arrives, which a frozen node never sends.
@@ -146,7 +150,7 @@ async function explain(silence) {
     setSummary(`Waiting for data from ${json.leader}`);
     if (json.failover === 'manual' && json.role === 'follower') leadership.showNone(json);
   } else {
-    setSummary(`No leader for ${Math.round(silence / 1000)} s`, electionShortfall(json, remedy()));
+    setSummary(leaderlessText(outages), electionShortfall(json, remedy()));
     parts.forEach(part => part.showNone?.(json));
   }
 }
@@ -156,6 +160,7 @@ setText(byId('summary'), 'Looking for the leader…');
 follow(
   figures => {
     figuresArrived++;
+    outages = [];
     document.body.classList.remove('leaderless');
     staleNotice.markFresh();
     guard.start(figures);
@@ -168,11 +173,12 @@ follow(
     showStoreSize(figures.status);
     parts.forEach(part => part.show(figures));
   },
-  silence => explain(silence));
+  explain);
 
 followEvents(
   report => {
     clusterHistory.merge(report);
+    outages = clusterHistory.outages;
     learnNames(report.nodes.map(node => node.id));
     staleNotice.setMembers(report.nodes);
     picture.showMembers(report.nodes);
@@ -180,6 +186,7 @@ followEvents(
     eventList.show();
   },
   problem => {
+    outages = [];
     timeline.showFailure(problem);
     eventList.showFailure();
   });
