@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { attachedKeysText } from '../../main/resources/io/quorate/http/page/deletion.js';
-import { clientName, keyText, printable } from '../../main/resources/io/quorate/http/page/format.js';
+import { atLeast, clientName, keyText, printable } from '../../main/resources/io/quorate/http/page/format.js';
 import { learnNames, shortName, withShortNames } from '../../main/resources/io/quorate/http/page/names.js';
+import { largestText, laterNamesText } from '../../main/resources/io/quorate/http/page/omissions.js';
 
 test('names are as short as they can be while they differ', () => {
   learnNames(['a.quorate.svc:8080', 'b.quorate.svc:8081']);
@@ -36,4 +37,19 @@ test("a lease's delete counts the keys that it cannot name", () => {
 test("a forwarder's address is not shown as the client's", () => {
   assert.equal(clientName({ name: 'shop', address: '10.0.0.7' }), 'shop at 10.0.0.7');
   assert.equal(clientName({ name: 'shop', address: '10.0.0.2', forwarded: true }), 'shop via 10.0.0.2');
+});
+
+test('a lower bound is never rounded up', () => {
+  assert.deepEqual(
+    [999.9, 9990, 88_900, 179_000, 10_700_000].map(atLeast),
+    ['999 ms', '9.9 s', '88 s', '2 min', '2 h'].map(text => `at least ${text}`),
+  );
+});
+
+test('a list that ends early says so, and names the folders that follow', () => {
+  assert.equal(laterNamesText('', ['a/'], ['a/']), '');
+  assert.equal(laterNamesText('k49', ['a/'], []), 'The list ends at “k49”. Select More for later keys and folders.');
+  assert.match(laterNamesText('k49', ['a/'], ['z/', 'a/', 'deleted/', 'users/']), /such as “users\/”, “z\/”\.$/);
+  assert.doesNotMatch(largestText(50), /Only/);
+  assert.match(largestText(51), /Only 50 of the folders/);
 });

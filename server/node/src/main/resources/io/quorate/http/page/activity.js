@@ -55,6 +55,7 @@ export class ActivityView {
       ...activity.nodes
         .filter(node => (node.window_ms ?? Infinity) < MIN_WINDOW_MS)
         .map(node => `${shortName(node.id)} has only begun to sample.`),
+      hasFullTable(activity) ? `Each table shows only its top ${ROWS} rows.` : '',
       activity.estimated ? 'Figures with ~ are estimated from a sample.' : '',
       activity.restricted
         ? "Only an administrator sees other clients. The totals include keys outside your token's prefix."
@@ -86,6 +87,12 @@ export class ActivityView {
     setText(byId('activity-text'), this.#updatedAt && `Last known figures, as of ${this.#updatedAt}.`);
     setText(byId('activity-problem'), `Not updated: ${printable(problem)}.`);
   }
+}
+
+/** @param {Activity} activity */
+function hasFullTable({ reads, writes, watch_bytes: watches, slowest, refused }) {
+  const rankings = [reads, writes, watches].flatMap(({ keys, clients }) => [keys, clients]);
+  return [...rankings, slowest, refused].some(rows => rows.length >= ROWS);
 }
 
 /**

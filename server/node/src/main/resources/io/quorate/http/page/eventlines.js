@@ -15,7 +15,7 @@ import { intervalOf, overlap } from './history.js';
 
 /** @typedef {Summary & LineDetails} Line */
 
-const MAX_LINES = 200;
+export const MAX_LINES = 200;
 
 /** Every node records these, and a report has only one node's record. */
 const SHARED_KINDS = ['setting_changed', 'member_changed'];

@@ -1,7 +1,7 @@
 // Lists the incidents of all nodes, newest first, each with its steps on request.
 
 import { byId, counted, element, setText } from './dom.js';
-import { linesOf } from './eventlines.js';
+import { linesOf, MAX_LINES } from './eventlines.js';
 import { clockTime, nodeText, printable, timestamp } from './format.js';
 import { shortName, withShortNames } from './names.js';
 import { inspect, Poller } from './poll.js';
@@ -53,7 +53,8 @@ export class EventList {
       load: () => inspect('v1/events', { limit: '500' }),
       arrived: (/** @type {EventReport} */ { events, incidents, truncated, now_ms }) => {
         this.#lines = incidents ? linesOf(this.#lines ?? [], { events, incidents, now_ms }) : null;
-        this.#caveat = truncated ? 'For older events, run quorate events.' : '';
+        const isFull = this.#lines?.length === MAX_LINES;
+        this.#caveat = truncated || isFull ? 'For older events, run quorate events.' : '';
         this.#draw();
       },
       failed: () => {

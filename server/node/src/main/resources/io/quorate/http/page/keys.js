@@ -7,6 +7,7 @@ import { sentence } from './format.js';
 import { KeyDetails } from './keydetails.js';
 import { drawPath, drawRows, rowsByName, rowsBySize } from './keytable.js';
 import { KeyWatch } from './keywatch.js';
+import { largestText, laterNamesText } from './omissions.js';
 import { FolderSizes } from './usage.js';
 import { currentView, keysAddress, onView, replaceAddress, viewParameters } from './views.js';
 
@@ -168,10 +169,11 @@ export class Keys {
     byId('keys-more').hidden = this.#isBySize || !this.#next;
     if (this.#isBySize) {
       drawRows(usage ? rowsBySize(usage) : [], place);
-      setText(byId('keys-text'), usage ? 'The largest folders, and then the largest values at any depth.' : '');
+      setText(byId('keys-text'), usage ? largestText(usage.folders.size) : '');
     } else {
       drawRows(rowsByName(this.#listing, usage), place);
-      setText(byId('keys-text'), this.#remark);
+      const later = laterNamesText(this.#next, this.#listing.folders, [...(usage?.folders.keys() ?? [])]);
+      setText(byId('keys-text'), `${this.#remark} ${later}`.trim());
     }
   }
 }

@@ -3,6 +3,7 @@
 import { byId, counted, element, inBytes } from './dom.js';
 import { expiryOf } from './editor.js';
 import { keyText } from './format.js';
+import { LARGEST_FOLDERS } from './omissions.js';
 import { render } from './render.js';
 import { keysAddress } from './views.js';
 import { withBar, withDetail } from './widgets.js';
@@ -13,8 +14,6 @@ import { withBar, withDetail } from './widgets.js';
 /** @typedef {{folders: string[], keys: ListedKey[]}} Listing */
 /** @typedef {{prefix: string, key: string}} Place the listed prefix, and the open key */
 /** @typedef {{name: string, isFolder: boolean, detail: string, bytes: number | undefined}} Row */
-
-const LARGEST_FOLDERS = 50;
 
 /** @param {Place} place */
 export function drawPath({ prefix, key }) {
