@@ -7,7 +7,9 @@ import {
   excerpt,
   fromBase64,
   indentJson,
+  outdatedText,
   toText,
+  valueFields,
 } from '../../main/resources/io/quorate/http/page/values.js';
 
 const ENTRY = { key: 'k', epoch: 1, version: 1 };
@@ -71,4 +73,18 @@ test('renewals are one earlier value, but a new acquisition is another', async (
 test('a history that ends before the present is incomplete', async () => {
   const { isComplete } = await collectWrites(streamOf(write(9, { value: 'v' })), '1.10');
   assert.equal(isComplete, false);
+});
+
+test('a value is outdated only while the key has another', () => {
+  const seen = { ...ENTRY, value: 'v' };
+  assert.equal(outdatedText(seen, null), 'Gone since you read it');
+  assert.equal(outdatedText(seen, { ...seen, version: 2, value: 'w' }), 'Changed since you read it');
+  assert.equal(outdatedText(seen, { ...seen, version: 2 }), '');
+  assert.equal(outdatedText(null, seen), 'Created since you read it');
+  assert.equal(outdatedText(null, null), '');
+});
+
+test("the page's own write is not outdated by the node's form of the same bytes", () => {
+  const written = { ...ENTRY, ...valueFields(new TextEncoder().encode('1\r\n2')) };
+  assert.equal(outdatedText(written, { ...ENTRY, value: '1\r\n2' }), '');
 });

@@ -44,6 +44,11 @@ final class PageEditorIT {
     encodingNeverChangesTheBytes(client);
     deleteOfALeaseNamesItsKeys(client);
     lockThatPassesOnIsMarked(client);
+    valueNeverStaysUnderAnotherName(client);
+    slowReadNeverFillsAnotherKey();
+    markFollowsTheKey(client);
+    renewedLockIsChangedButItsSuccessorIsNot(client);
+    open("config");
 
     cluster.leader().pause();
     write("will be replaced");
@@ -127,6 +132,78 @@ final class PageEditorIT {
     browser.clickButton("Refresh");
     Eventually.asserted(() -> assertThat(value()).isEqualTo("second holder"));
     assertThat(browser.text("#outdated")).isEmpty();
+  }
+
+  private void valueNeverStaysUnderAnotherName(NodeClient client) {
+    open("crlf-new");
+    browser.type(KEY, Keys.chord(Keys.CONTROL, "a"), "config");
+    browser.clickButton("Write");
+    browser.awaitText(".question", "will be created");
+    browser.clickButton("Cancel");
+    assertThat(value()).isEmpty();
+    assertThat(browser.has("#listing [aria-current]")).isFalse();
+    press("Delete", "You have not read its value");
+    assertThat(browser.text("#other-value")).contains("theirs");
+    browser.clickButton("Cancel");
+
+    open("config");
+    browser.type(VALUE, " too");
+    browser.type(KEY, Keys.END, "-copy");
+    assertThat(browser.text("#value-facts")).contains("not written yet");
+    write("will be created");
+    browser.awaitText(FEEDBACK, "Confirmed");
+    assertThat(client.value("config-copy", "")).hasValue("theirs too");
+  }
+
+  /** Selects two more keys while the read of a first one is held back. */
+  private void slowReadNeverFillsAnotherKey() {
+    browser.evaluate(
+        """
+        (async () => {
+          const send = fetch;
+          const held = new Promise(resolve => (window.releaseReads = resolve));
+          window.fetch = (...request) => held.then(() => send(...request));
+          for (const key of ['crlf', 'config', 'crlf-new']) {
+            location.hash = '#keys?key=' + key;
+            await new Promise(resolve => addEventListener('hashchange', resolve, {once: true}));
+          }
+          window.fetch = send;
+          releaseReads();
+        })()
+        """);
+    browser.awaitText("#listing [aria-current]", "crlf-new");
+    browser.awaitText(FEEDBACK, "Read revision");
+    assertThat(value()).isEqualTo("hello world");
+  }
+
+  private void markFollowsTheKey(NodeClient client) {
+    open("config");
+    client.delete("config", "");
+    browser.awaitText("#outdated", "Gone since you read it");
+    client.put("config", "back", "");
+    browser.awaitText("#outdated", "Changed since you read it");
+    client.put("config", "theirs", "");
+    Eventually.asserted(() -> assertThat(browser.text("#outdated")).isEmpty());
+  }
+
+  private void renewedLockIsChangedButItsSuccessorIsNot(NodeClient client) {
+    open("lock");
+    client.put("lock", "second holder", "ttl=1h");
+    browser.type(VALUE, "!");
+    write("will be replaced");
+    browser.awaitText(FEEDBACK, "Confirmed");
+
+    client.put("lock", "second holder!", "ttl=1h");
+    press("Delete", "Delete “lock”?");
+    assertThat(browser.text(FEEDBACK)).doesNotContain("has changed");
+    client.delete("lock", "");
+    client.put("lock", "second holder!", "ttl=1h&cas=0");
+    press("Delete it", "Not deleted");
+
+    press("Delete", "It has changed since you read it");
+    client.put("lock", "second holder!", "ttl=1h");
+    press("Delete it", "Deleted");
+    assertThat(client.value("lock", "")).isEmpty();
   }
 
   private void open(String key) {

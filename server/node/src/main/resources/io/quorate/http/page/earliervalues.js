@@ -4,7 +4,7 @@ import { byId, element, inBytes } from './dom.js';
 import { printable, sentence } from './format.js';
 import { guard } from './guard.js';
 import { readPast } from './pastwrites.js';
-import { bytesOf, excerpt, revisionOf } from './values.js';
+import { bytesOf, excerpt, haveSameValue, revisionOf } from './values.js';
 import { note, withDetail } from './widgets.js';
 
 /** @import { Past, PastWrite } from './pastwrites.js' */
@@ -96,7 +96,7 @@ function isSeen(write, seen) {
   if (seen === null || write.isDelete || write.version < seen.version) {
     return false;
   }
-  return write.version === seen.version || (write.value === seen.value && write.value_base64 === seen.value_base64);
+  return write.version === seen.version || haveSameValue(write, seen);
 }
 
 /**

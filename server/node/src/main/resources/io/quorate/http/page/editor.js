@@ -1,4 +1,4 @@
-// Reads, writes and deletes one key. Every change is conditional on the revision that the user has seen.
+// Reads, writes and deletes one key. Every change is conditional on the revision that the user has seen, or a renewal of it.
 
 import { keyPath, readNewest, request } from './api.js';
 import { attachedKeysText } from './deletion.js';
@@ -6,9 +6,11 @@ import { button, byId, counted, element, inLocalTime, setText } from './dom.js';
 import { EarlierValues } from './earliervalues.js';
 import { failureText, keyText, printable } from './format.js';
 import { guard } from './guard.js';
+import { wasOnlyRenewed } from './pastwrites.js';
 import { inspect } from './poll.js';
+import { changeDespiteRenewals } from './renewals.js';
 import { ValueField } from './valuefield.js';
-import { bytesOf, editableOf, revisionOf, toText } from './values.js';
+import { bytesOf, editableOf, outdatedText, revisionOf, valueFields } from './values.js';
 
 /**
  * When an entry expires; empty if it never does.
@@ -33,11 +35,22 @@ function describeWrite(key, replaced, { isBase64 }) {
   return replaced ? `The value of “${keyText(key)}” will be replaced by ${value}.` : `The key “${keyText(key)}” will be created with ${value}.`;
 }
 
-/** Shows another writer's value. */
+/** Shows a value that the user has not read. */
 function describeValue(entry) {
   const { text, isBase64 } = editableOf(entry);
   if (text === '') return [element('p', { class: 'note' }, 'That value is empty.')];
   return [element('p', { class: 'note' }, isBase64 ? 'That value, as Base64:' : 'That value:'), element('pre', { tabindex: 0 }, text)];
+}
+
+function ifMatch(entry) {
+  return { 'If-Match': `"${revisionOf(entry)}"` };
+}
+
+/** @param replaced the entry whose expiry and lease the value keeps; null to create the key */
+async function put(key, bytes, replaced) {
+  if (!replaced) return { response: await request('PUT', keyPath(key), bytes, { 'If-None-Match': '*' }), entry: null };
+  const path = keyPath(key) + (expiryOf(replaced) ? '?ttl=keep' : '');
+  return changeDespiteRenewals(replaced, entry => request('PUT', path, bytes, ifMatch(entry)));
 }
 
 /** Only a key with a time to live can be a lease. */
@@ -49,17 +62,23 @@ export class KeyEditor {
   /**
    * @param {Element} container
    * @param {() => void} changed called after a write or a delete
-   * @param {(key: string) => void} selected called with the key of each action, and with '' while the user types another
+   * @param {(key: string) => void} selected called with the open key, and with '' while the user has only typed a name
    */
   constructor(container, changed, selected) {
     this.selected = selected;
     this.changed = changed;
-    /** The key and revision that the user has last read or written; null if there is none. */
+    /** The key that `selected` has last received. */
+    this.selectedKey = '';
+    /** The entry that the user has last read or written; null if there is none. Invariant: its key is `name`. */
     this.seen = null;
     /** The key whose value, or absence, the field shows; null while the user has only typed a name. */
     this.shownKey = null;
     /** The bytes of the earlier value that was put into the field, which is no edit of the user's; null if there is none. */
     this.viewed = null;
+    /** Counts the calls of `open`, so that only the latest of those that wait takes effect. */
+    this.openings = 0;
+    /** Whether a read for the mark of an outdated value is pending. Two such reads could end in the wrong order. */
+    this.isComparing = false;
     /** The entry or earlier value from which the text comes; null if the user has begun a new one. */
     this.source = null;
     this.key = element('input', { placeholder: 'key', 'aria-label': 'Key', oninput: () => this.rename() });
@@ -81,7 +100,7 @@ export class KeyEditor {
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.readUnlessEdited())),
       this.value.element,
       element('div', { class: 'row' },
-        guard.protect(this.action('Write', key => this.writeText(key, this.seenOf(key)), 'main')),
+        guard.protect(this.action('Write', key => this.writeText(key, this.seen), 'main')),
         guard.protect(this.action('Delete', key => this.confirmDelete(key)))),
       this.feedback,
       this.otherValue,
@@ -105,7 +124,6 @@ export class KeyEditor {
       return;
     }
     this.report('Waiting for the response…');
-    this.selected(this.name);
     this.key.readOnly = true;
     this.running = run(this.name).finally(() => (this.key.readOnly = false));
     await this.running;
@@ -129,13 +147,17 @@ export class KeyEditor {
     this.report(status === 404 ? absent : problem, 'bad');
   }
 
+  /** Clears the field once its value is not that of the named key. The user's edits stay, as not written yet. */
+  forgetValue() {
+    if (this.hasEdits) this.value.markSaved(new Uint8Array());
+    else this.value.load(null);
+    this.seen = this.source = this.viewed = null;
+  }
+
   rename() {
     this.name = this.key.value;
-    // Text typed over Base64 would be stored as other bytes.
-    if (this.value.content().isBase64 && !this.hasEdits) this.load(null);
-    this.source = null;
+    this.forgetValue();
     this.showKey(null);
-    this.selected('');
     this.earlier.clear();
     this.report('');
   }
@@ -146,7 +168,8 @@ export class KeyEditor {
       run();
       return;
     }
-    this.selected(this.name);
+    // A link may already have put another key into the address.
+    this.selected(this.selectedKey);
     this.report('Your edits are not written yet.', '', button('Discard them', run, 'bad'), button('Keep editing', () => this.report('')));
     this.choices.scrollIntoView({ block: 'nearest' });
   }
@@ -162,18 +185,20 @@ export class KeyEditor {
   }
 
   /**
-   * Marks the value once the key has another. A lock gets a new revision with each renewal, so the values decide.
+   * Marks the value while the key has another.
    * @param {string | undefined} revision the key's newest; undefined if it is absent
    */
   async noticeRevision(revision) {
     const { shownKey: key, seen } = this;
-    if (key === null || this.key.readOnly || this.outdated.textContent || revision === this.comparedRevision) return;
+    if (key === null || this.key.readOnly || this.isComparing || revision === this.comparedRevision) return;
+    this.isComparing = true;
     const { ok, status, json, local } = await readNewest(keyPath(key));
+    this.isComparing = false;
     if (key !== this.shownKey || seen !== this.seen || this.key.readOnly || local || !(ok || status === 404)) return;
     this.comparedRevision = ok ? revisionOf(json) : undefined;
-    if (ok ? seen && this.value.isSaved(bytesOf(json)) : !seen) return;
-    const change = !ok ? 'Gone' : seen ? 'Changed' : 'Created';
-    setText(this.outdated, `${change} since you read it`);
+    const mark = outdatedText(seen, ok ? json : null);
+    if (mark === this.outdated.textContent) return;
+    setText(this.outdated, mark);
     this.earlier.show(key, seen);
   }
 
@@ -182,27 +207,34 @@ export class KeyEditor {
     this.shownKey = key;
     this.comparedRevision = this.seen ? revisionOf(this.seen) : undefined;
     setText(this.outdated, '');
+    this.select(key ?? '');
+  }
+
+  /** Reports only a change, so that a late response does not replace an address that the user has just chosen. */
+  select(key) {
+    if (key === this.selectedKey) return;
+    this.selectedKey = key;
+    this.selected(key);
   }
 
   /** @param {string} key */
   async open(key) {
+    const opening = ++this.openings;
     await this.cancelUnconfirmedWrite();
     await this.running;
+    if (opening !== this.openings) return;
     this.unlessEdited(async () => {
       this.name = this.key.value = key;
       this.earlier.clear();
       this.load(null);
       this.showKey(null);
-      await this.perform(() => this.read(key));
+      await this.perform(name => this.read(name));
       this.key.scrollIntoView({ block: 'nearest' });
     });
   }
 
-  seenOf(key) {
-    return this.seen?.key === key ? this.seen : null;
-  }
-
   async read(key) {
+    this.select(key);
     const { text } = this.value.content();
     const response = await readNewest(keyPath(key));
     // The user may have typed while a slow node responded.
@@ -237,7 +269,7 @@ export class KeyEditor {
   }
 
   async putBack(key, earlier) {
-    const replaced = this.seenOf(key);
+    const replaced = this.seen;
     const keptExpiry = replaced && expiryOf(replaced);
     const effect = `“${keyText(key)}” will get the value of revision ${revisionOf(earlier)} again${keptExpiry ? `, and still expire ${keptExpiry}` : ''}.`;
     await this.unlessExpiryIsLost(earlier, replaced, () => {
@@ -279,12 +311,10 @@ export class KeyEditor {
       this.report('The value is not Base64. Correct it, or choose Text.', 'bad');
       return;
     }
-    const condition = replaced ? { 'If-Match': `"${revisionOf(replaced)}"` } : { 'If-None-Match': '*' };
-    const query = replaced && expiryOf(replaced) ? '?ttl=keep' : '';
-    const response = await request('PUT', keyPath(key) + query, bytes, condition);
+    const { response, entry } = await put(key, bytes, replaced);
     const { ok, status, json } = response;
     if (ok) {
-      this.seen = this.source = { key, value: toText(bytes) ?? undefined, expires_at_ms: replaced?.expires_at_ms, lease: replaced?.lease, ...json };
+      this.seen = this.source = { key, ...valueFields(bytes), expires_at_ms: entry?.expires_at_ms, lease: entry?.lease, ...json };
       this.value.markSaved(bytes);
       this.showKey(key);
       this.report(`${json.acks > 0 ? `Confirmed by ${counted(json.acks, 'follower')}` : 'Written at the leader'} as ${describeEntry(this.seen)}.`, 'good');
@@ -318,11 +348,15 @@ export class KeyEditor {
       this.reportFailure(response);
       return;
     }
-    const revision = revisionOf(response.json);
-    const changed = this.seenOf(key) && revisionOf(this.seen) !== revision;
-    const attached = await attachedKeysOf(response.json);
-    this.report(`Delete “${keyText(key)}”?${changed ? ' It has changed since you read it.' : ''} ${attached}`.trim(), '',
-      guard.protect(this.action('Delete it', () => this.remove(response.json, attached), 'bad')), button('Cancel', () => this.report('')));
+    const { seen } = this;
+    const entry = response.json;
+    const isSeen = seen && (revisionOf(seen) === revisionOf(entry) || (await wasOnlyRenewed(seen, entry)));
+    const attached = await attachedKeysOf(entry);
+    const unseen = seen ? ' It has changed since you read it.' : ' You have not read its value.';
+    this.report(`Delete “${keyText(key)}”?${isSeen ? '' : unseen} ${attached}`.trim(), '',
+      guard.protect(this.action('Delete it', () => this.remove(entry, attached), 'bad')), button('Cancel', () => this.report('')));
+    if (!isSeen) this.otherValue.append(...describeValue(entry));
+    this.choices.scrollIntoView({ block: 'nearest' });
   }
 
   /** @param attached what the question said about the entry's attached keys */
@@ -332,17 +366,18 @@ export class KeyEditor {
       this.report('');
       return;
     }
-    // Attaching a key leaves the lease's revision as it is, so the condition cannot notice that.
-    if ((await attachedKeysOf(entry)) !== attached) {
+    const { response } = await changeDespiteRenewals(entry, async newest => {
+      // Attaching a key leaves the lease's revision as it is, so the condition cannot notice that.
+      if ((await attachedKeysOf(newest)) !== attached) return null;
+      return request('DELETE', keyPath(key), undefined, ifMatch(newest));
+    });
+    if (response === null) {
       await this.confirmDelete(key);
       return;
     }
-    const response = await request('DELETE', keyPath(key), undefined, { 'If-Match': `"${revisionOf(entry)}"` });
     const { ok, status } = response;
     if (ok) {
-      if (this.hasEdits) this.value.markSaved(new Uint8Array());
-      else this.load(null);
-      this.seen = this.source = null;
+      this.forgetValue();
       this.showKey(key);
       this.earlier.show(key, null);
     }

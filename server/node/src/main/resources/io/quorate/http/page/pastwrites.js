@@ -1,6 +1,7 @@
 // Reads a key's earlier writes from a node's history, through a watch that starts in the past. Uses no DOM.
 
 import { openStream } from './api.js';
+import { haveSameValue, revisionOf } from './values.js';
 
 /** @import { Entry, Reply } from './types.js' */
 
@@ -63,6 +64,25 @@ export async function readPast(key, seen, cancelled) {
 }
 
 /**
+ * Whether the history shows nothing but renewals between two entries of a key. Equal values do not prove that,
+ * because the next holder of a lock may write the same value.
+ * @param {Entry} earlier
+ * @param {Entry} later
+ */
+export async function wasOnlyRenewed(earlier, later) {
+  if (!renews(later, earlier)) {
+    return false;
+  }
+  const query = new URLSearchParams({ key: earlier.key, after: revisionOf(earlier), heartbeat: '100ms' });
+  const { body } = await openStream(`v1/watch?${query.toString()}`, AbortSignal.timeout(TIMEOUT_MS));
+  if (body === null) {
+    return false;
+  }
+  const { writes, isComplete } = await collectWrites(body, revisionOf(later));
+  return isComplete && writes.length > 0 && writes.every(write => renews(write, earlier));
+}
+
+/**
  * @param {ReadableStream<Uint8Array<ArrayBuffer>>} stream
  * @param {string} end the revision at which to stop
  */
@@ -87,16 +107,11 @@ export async function collectWrites(stream, end) {
 }
 
 /**
- * @param {PastWrite} write
- * @param {PastWrite | undefined} previous
+ * @param {Entry} write
+ * @param {Entry | undefined} previous
  */
 function renews(write, previous) {
-  return (
-    write.expires_at_ms !== undefined &&
-    previous?.expires_at_ms !== undefined &&
-    write.value === previous.value &&
-    write.value_base64 === previous.value_base64
-  );
+  return write.expires_at_ms !== undefined && previous?.expires_at_ms !== undefined && haveSameValue(write, previous);
 }
 
 /** @param {ReadableStream<Uint8Array<ArrayBuffer>>} stream */

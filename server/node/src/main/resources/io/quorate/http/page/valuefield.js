@@ -56,11 +56,6 @@ export class ValueField {
     return bytes !== null && areSameBytes(bytes, value);
   }
 
-  /** @param {Uint8Array} value */
-  isSaved(value) {
-    return areSameBytes(this.#saved, value);
-  }
-
   get #isBase64() {
     return this.#encoding.value === 'Base64';
   }

@@ -65,6 +65,40 @@ export function bytesOf({ value = '', value_base64: base64 }) {
 }
 
 /**
+ * @param {Entry} one
+ * @param {Entry} other
+ */
+export function haveSameValue(one, other) {
+  return areSameBytes(bytesOf(one), bytesOf(other));
+}
+
+/**
+ * The fields in which an entry holds these bytes.
+ * @param {Uint8Array} bytes
+ * @returns {Pick<Entry, 'value' | 'value_base64'>}
+ */
+export function valueFields(bytes) {
+  const value = toText(bytes);
+  return value === null ? { value_base64: toBase64(bytes) } : { value };
+}
+
+/**
+ * How a key differs from what the user has read; empty if it does not. A lock gets a new revision with each renewal,
+ * so the values decide.
+ * @param {Entry | null} seen null if the key was absent
+ * @param {Entry | null} current null if the key is absent
+ */
+export function outdatedText(seen, current) {
+  if (seen === null) {
+    return current === null ? '' : 'Created since you read it';
+  }
+  if (current === null) {
+    return 'Gone since you read it';
+  }
+  return haveSameValue(seen, current) ? '' : 'Changed since you read it';
+}
+
+/**
  * An entry's value in a form that a text area leaves unchanged.
  * @param {Entry} entry
  */
