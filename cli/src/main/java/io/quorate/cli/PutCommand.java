@@ -24,7 +24,7 @@ final class PutCommand extends WriteCommand {
       arity = "0..1",
       paramLabel = "VALUE",
       description =
-          "text; put -- before one that begins with - (default: the bytes of standard input)")
+          "text; put -- before one that begins with - (default: the bytes of standard input, which must not be empty)")
   private @Nullable String value;
 
   @Option(
@@ -101,10 +101,8 @@ final class PutCommand extends WriteCommand {
   private static byte[] readValue(Terminal terminal) throws CommandException {
     byte[] bytes = readInput(terminal);
     if (bytes.length == 0) {
-      terminal
-          .err()
-          .println(
-              "warning: standard input is empty, and so is the value; if that is intended, give '' as VALUE");
+      throw CommandException.badUsage(
+          "standard input is empty, so nothing was written; check the command that feeds it, or give '' as VALUE for an empty value");
     }
     return bytes;
   }

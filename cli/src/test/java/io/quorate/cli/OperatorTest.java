@@ -82,8 +82,26 @@ final class OperatorTest {
       assertThat(imported.status()).isEqualTo(2);
       assertThat(imported.err()).contains("the export failed");
     }
-    assertThat(run("", "put", "k").err()).contains("standard input is empty");
-    assertThat(run("", "put", "k", "").err()).isEmpty();
+  }
+
+  @Test
+  void emptyPipeIsRefusedAndChangesNothing() throws Exception {
+    start(0, "ROLE=leader");
+    awaitHealthy();
+    assertThat(run("kept", "put", "k").status()).isZero();
+    for (String command : List.of("put k", "batch", "import", "import --format etcd", "diff -")) {
+      Run refused = run("", command.split(" ", -1));
+      assertThat(refused.status()).as(command).isEqualTo(2);
+      assertThat(refused.err()).hasLineCount(1).contains("input is empty");
+    }
+    assertThat(run("\n", "import").status()).as("echo of an unset variable").isEqualTo(2);
+    assertThat(run("", "restore", "-", "--data-dir", files + "/restored").status()).isNotZero();
+    assertThat(run("", "get", "k").out()).isEqualTo("kept");
+
+    assertThat(run("[]", "import").status()).isZero();
+    assertThat(run("", "import", Files.createFile(files.resolve("none")).toString()).status()).isZero();
+    assertThat(run("", "put", "k", "").status()).isZero();
+    assertThat(run("", "get", "k").out()).isEmpty();
   }
 
   @Test

@@ -70,7 +70,7 @@ final class ExportCommand extends ClientCommand {
   /** A pipe hides the exit status, so import has to see from the output that it is incomplete. */
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
-    // Flushed at once, because an empty file is a valid input.
+    // Flushed at once, because import accepts an empty file.
     terminal.println(DumpMarkers.BEGIN);
     terminal.out().flush();
     try {

@@ -3,6 +3,7 @@ package io.quorate.admin.importer;
 import io.quorate.command.CommandException;
 import io.quorate.command.Durations;
 import io.quorate.command.Terminal;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,12 @@ public final class DumpOptions {
     boolean piped = file.equals("-");
     // Unlike Files.newInputStream, FileInputStream never seeks, which would fail on a named pipe.
     try (InputStream input = piped ? terminal.in() : new FileInputStream(file)) {
-      DumpParser.parse(input, settings, spool, tally);
+      boolean hasJson = DumpParser.parse(input, settings, spool, tally);
+      // A pipe hides the status of a command that has failed before its first byte.
+      if (!hasJson && (piped || !new File(file).isFile())) {
+        throw CommandException.badUsage(
+            "the input is empty; check the command that feeds it, or pass [] for no keys");
+      }
     } catch (CommandException invalid) {
       throw CommandException.badUsage((piped ? "standard input" : file) + ": " + invalid.line());
     } catch (IOException unreadable) {

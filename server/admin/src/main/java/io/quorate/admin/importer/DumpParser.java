@@ -89,18 +89,18 @@ public final class DumpParser {
     this.tally = tally;
   }
 
-  /** Reads the input to its end, or to its first error. */
-  public static void parse(InputStream input, Settings settings, Spool spool, Tally tally)
+  /** Reads the input to its end, or to its first error. Returns whether it has any JSON. */
+  public static boolean parse(InputStream input, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
     // Jackson would take a mark for text if nothing follows it, as in an empty file.
     try (var bytes = new RewindableInput(TextInput.skipMark(input), spool.directory())) {
-      parseJson(bytes, settings, spool, tally);
+      return parseJson(bytes, settings, spool, tally);
     } catch (CharConversionException binary) {
       throw CommandException.badUsage(JsonInput.NOT_UNICODE);
     }
   }
 
-  private static void parseJson(RewindableInput bytes, Settings settings, Spool spool, Tally tally)
+  private static boolean parseJson(RewindableInput bytes, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
     DumpFormat format =
         settings.format() == null ? DumpFormat.detect(bytes.preview()) : settings.format();
@@ -117,6 +117,7 @@ public final class DumpParser {
       throw in.syntaxError(invalid);
     }
     parser.markers.requireComplete(!settings.mustBeWhole());
+    return !in.isBlank();
   }
 
   /** Reads to the end of the current array, or of the input. */

@@ -38,6 +38,7 @@ final class JsonInput {
           .build();
 
   private final JsonParser json;
+  private boolean blank = true;
 
   /** Jackson detects UTF-8, UTF-16 and UTF-32, with or without a byte order mark. */
   JsonInput(InputStream bytes) throws IOException {
@@ -46,7 +47,16 @@ final class JsonInput {
 
   /** Moves to the next value. Returns false at the end of the enclosing array, or of the input. */
   boolean nextElement() throws IOException {
-    return json.nextToken() != null && !is(JsonToken.END_ARRAY);
+    if (json.nextToken() == null) {
+      return false;
+    }
+    blank = false;
+    return !is(JsonToken.END_ARRAY);
+  }
+
+  /** Whether nothing but white space has been read. */
+  boolean isBlank() {
+    return blank;
   }
 
   /** Moves to the value of the next field. Returns false at the end of the object. */
