@@ -12,7 +12,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Prints the exact bytes of a value.")
+@Command(description = "Prints the exact bytes of a value. On a terminal, control characters are escaped.")
 final class GetCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
   private String key = "";
@@ -26,12 +26,12 @@ final class GetCommand extends ClientCommand {
                 () ->
                     new CommandException(
                         ExitStatus.NOT_FOUND,
-                        "there is no key " + Formats.escaped(key),
+                        "there is no key " + Formats.visible(key),
                         ErrorCodes.NO_SUCH_KEY));
     if (json.isSet()) {
       terminal.printJson(out -> Formats.writeEntry(out, entry, true));
     } else {
-      terminal.out().write(entry.value());
+      terminal.printValue(entry.value());
     }
     return ExitStatus.OK;
   }

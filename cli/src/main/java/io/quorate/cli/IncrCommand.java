@@ -45,7 +45,7 @@ final class IncrCommand extends WriteCommand {
       throw new CommandException(
           ExitStatus.FAILED,
           "the value of "
-              + Formats.escaped(key)
+              + Formats.visible(key)
               + ", or the sum, is not a 64-bit integer; put one, or use another key",
           notAnInteger instanceof ArithmeticException
               ? ErrorCodes.OVERFLOW

@@ -114,10 +114,10 @@ final class ListCommand extends ClientCommand {
   }
 
   private void printLine(OutputStream out, KeyValue entry) throws IOException {
-    Formats.writeEscaped(out, entry.key().getBytes(StandardCharsets.UTF_8));
+    Formats.writeVisible(out, entry.key().getBytes(StandardCharsets.UTF_8));
     if (values) {
       out.write('\t');
-      Formats.writeEscaped(out, entry.value());
+      Formats.writeVisible(out, entry.value());
     }
     out.write('\n');
   }
@@ -131,6 +131,6 @@ final class ListCommand extends ClientCommand {
   }
 
   private void printPrefix(Terminal terminal, String common) throws IOException {
-    json.print(terminal, Formats.escaped(common), out -> out.writeStringField("prefix", common));
+    json.print(terminal, Formats.visible(common), out -> out.writeStringField("prefix", common));
   }
 }

@@ -94,21 +94,21 @@ final class LockCommand extends WriteCommand {
       terminal.err().println("warning: " + describeLoss());
     } catch (IOException unstartable) {
       throw new CommandException(
-          ExitStatus.CANNOT_RUN, Formats.escaped(String.valueOf(unstartable.getMessage())));
+          ExitStatus.CANNOT_RUN, Formats.visible(String.valueOf(unstartable.getMessage())));
     }
     return status;
   }
 
   private String describeLoss() {
     return "the lock "
-        + Formats.escaped(name)
+        + Formats.visible(name)
         + " was lost while the command ran; check what it has done";
   }
 
   private FencedLock acquire(QuorateClient client) throws CommandException, InterruptedException {
     String held =
         "the lock "
-            + Formats.escaped(name)
+            + Formats.visible(name)
             + " is held, or the key has another use; try again later";
     return client
         .tryLock(name, value, ttl, wait, quorum.get())

@@ -43,7 +43,7 @@ final class StatusCommand extends ClientCommand {
     }
     if (!status.hasLeader()) {
       throw new CommandException(
-          ExitStatus.FAILED, "found no leader: " + Formats.escaped(status.reason()));
+          ExitStatus.FAILED, "found no leader: " + Formats.visible(status.reason()));
     }
     List<String> degraded = degraded(status);
     if ((check || strict) && !degraded.isEmpty()) {
@@ -75,7 +75,7 @@ final class StatusCommand extends ClientCommand {
     }
     for (ClusterStatus.Problem problem : status.problems()) {
       terminal.println(
-          Formats.escaped(
+          Formats.visible(
               (problem.warning() ? "  warning: " : "  ")
                   + problem.kind()
                   + " on "
@@ -94,7 +94,7 @@ final class StatusCommand extends ClientCommand {
     if (!status.uninspected().isEmpty()) {
       terminal.println(
           "\nNot checked for problems of their own, because they are out of reach from here: "
-              + Formats.escaped(String.join(", ", status.uninspected())));
+              + Formats.visible(String.join(", ", status.uninspected())));
     }
   }
 
@@ -120,12 +120,12 @@ final class StatusCommand extends ClientCommand {
               + "; "
               + tolerated
               + (tolerated == 1 ? " more node may fail: " : " more nodes may fail: ")
-              + Formats.escaped(status.reason()));
+              + Formats.visible(status.reason()));
     }
     for (ClusterStatus.Zone zone : status.zones()) {
       terminal.println(
           "without zone "
-              + Formats.escaped(zone.name())
+              + Formats.visible(zone.name())
               + (zone.available() == 0 ? ", which is down" : "")
               + (zone.writableWithout() ? ": writable" : ": not writable"));
     }
@@ -143,7 +143,7 @@ final class StatusCommand extends ClientCommand {
     List<String> urls =
         status.nodes().stream()
             .filter(node -> node.downtime().isPresent())
-            .map(node -> Formats.escaped(node.url()))
+            .map(node -> Formats.visible(node.url()))
             .toList();
     if (urls.isEmpty() || !status.hasLeader()) {
       return;

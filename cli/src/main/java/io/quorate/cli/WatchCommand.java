@@ -157,8 +157,8 @@ final class WatchCommand extends ClientCommand {
               + "\t"
               + type
               + "\t"
-              + Formats.escaped(entry.key())
-              + (put ? "\t" + Formats.escaped(entry.value()) : ""));
+              + Formats.visible(entry.key())
+              + (put ? "\t" + Formats.visible(entry.value()) : ""));
     }
   }
 }

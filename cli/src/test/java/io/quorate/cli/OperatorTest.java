@@ -105,6 +105,25 @@ final class OperatorTest {
   }
 
   @Test
+  void controlCharactersReachOnlyTheOutputOfGet() {
+    start(0, "ROLE=leader");
+    awaitHealthy();
+    String odd = "a\u009b\u202e";
+    assertThat(run("", "put", odd, odd).status()).isZero();
+    List<Run> runs =
+        List.of(
+            run("", "list", "--values"),
+            run("", "list", "--values", "--json"),
+            run("", "get", odd, "--json"),
+            run("", "put", odd, "v", "--if-absent"),
+            run("", "put", "k", "v", "--ttl", odd),
+            run("[{\"op\":\"get\",\"key\":\"" + odd + "\"}]", "batch"),
+            run("{\"" + odd + "\":null}", "import"));
+    assertThat(runs).allSatisfy(run -> assertThat(run.out() + run.err()).matches("[ -~\t\n]+"));
+    assertThat(run("", "get", odd).out()).isEqualTo(odd);
+  }
+
+  @Test
   void backupCountsTheReceiptOfACommandAsAnEntry() throws Exception {
     start(0, "ROLE=leader");
     awaitHealthy();

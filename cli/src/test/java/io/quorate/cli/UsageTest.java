@@ -92,7 +92,7 @@ final class UsageTest {
 
   @Test
   void textStaysInItsCell() {
-    assertThat(Formats.escaped("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\x1b");
-    assertThat(Formats.escaped(new byte[] {-1, 'a'})).isEqualTo("\\xff\\x61");
+    assertThat(Formats.visible("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\x1b");
+    assertThat(Formats.visible(new byte[] {-1, 'a'})).isEqualTo("\\xff\\x61");
   }
 }

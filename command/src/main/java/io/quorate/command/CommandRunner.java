@@ -38,7 +38,7 @@ public final class CommandRunner {
     }
     var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out));
     var err =
-        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        new TextPrinter(new FileOutputStream(FileDescriptor.err));
     var terminal = new Terminal(System.in, out, err, variables);
     int status = ExitStatus.FAILED;
     try {
@@ -159,7 +159,7 @@ public final class CommandRunner {
           json.writeStringField("detail", line);
         };
     try {
-      Terminal.printJson(fields.inAscii(), terminal.err());
+      Terminal.printJson(fields, terminal.err());
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible); // a PrintStream does not throw
     }

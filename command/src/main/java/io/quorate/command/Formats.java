@@ -9,26 +9,19 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Formats keys, values and times for output. */
 public final class Formats {
-  /**
-   * Invisible characters, such as those that reverse the direction of text, and line separators.
-   */
-  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");
-
   private static final byte[] HEX_DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
   private Formats() {}
 
   /**
-   * Text for one cell of one line. Backslashes and control characters are escaped, as printf's %b
+   * Text for one cell of one line. Backslashes and {@link ControlCharacters} are escaped, as printf's %b
    * reads them.
    */
-  public static String escaped(String text) {
+  public static String visible(String text) {
     int special = nextSpecial(text, 0);
     if (special == text.length()) {
       return text;
@@ -36,8 +29,8 @@ public final class Formats {
     StringBuilder cell = new StringBuilder();
     int copied = 0;
     for (; special < text.length(); special = nextSpecial(text, copied)) {
-      cell.append(text, copied, special).append(escape(text.charAt(special)));
-      copied = special + 1;
+      cell.append(text, copied, special).append(escape(text.codePointAt(special)));
+      copied = text.offsetByCodePoints(special, 1);
     }
     return cell.append(text, copied, special).toString();
   }
@@ -45,31 +38,31 @@ public final class Formats {
   /** The index of the next character that needs an escape, or the text's length. */
   private static int nextSpecial(String text, int from) {
     for (int i = from; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '\\' || Character.isISOControl(c)) {
+      int c = text.codePointAt(i);
+      if (c == '\\' || ControlCharacters.includes(c)) {
         return i;
       }
     }
     return text.length();
   }
 
-  private static String escape(char special) {
+  private static String escape(int special) {
     return switch (special) {
       case '\\' -> "\\\\";
       case '\n' -> "\\n";
       case '\t' -> "\\t";
-      default -> hex(String.valueOf(special).getBytes(StandardCharsets.UTF_8));
+      default -> hex(Character.toString(special).getBytes(StandardCharsets.UTF_8));
     };
   }
 
-  /** Writes what {@link #escaped(byte[])} returns, without decoding plain ASCII. */
-  public static void writeEscaped(OutputStream out, byte[] value) throws IOException {
+  /** Writes what {@link #visible(byte[])} returns, without decoding plain ASCII. */
+  public static void writeVisible(OutputStream out, byte[] value) throws IOException {
     if (isPlainAscii(value)) {
       out.write(value);
       return;
     }
     String text = utf8(value);
-    out.write(text == null ? hexBytes(value) : escaped(text).getBytes(StandardCharsets.UTF_8));
+    out.write(text == null ? hexBytes(value) : visible(text).getBytes(StandardCharsets.UTF_8));
   }
 
   private static boolean isPlainAscii(byte[] bytes) {
@@ -79,20 +72,6 @@ public final class Formats {
       }
     }
     return true;
-  }
-
-  /** As {@link #escaped(String)}. All bytes of a value that is not UTF-8 are escaped. */
-  public static String escaped(byte[] value) {
-    String text = utf8(value);
-    return text == null ? hex(value) : escaped(text);
-  }
-
-  /** As {@link #escaped(String)}, for a report in which one name must not pass for another. */
-  public static String visible(String text) {
-    return INVISIBLE
-        .matcher(escaped(text))
-        .replaceAll(
-            match -> Matcher.quoteReplacement(hex(match.group().getBytes(StandardCharsets.UTF_8))));
   }
 
   /** As {@link #visible(String)}. All bytes of a value that is not UTF-8 are escaped. */
@@ -170,7 +149,8 @@ public final class Formats {
     json.writeNumberField("version", revision.version());
   }
 
-  private static @Nullable String utf8(byte[] bytes) {
+  /** Null unless the bytes are UTF-8. */
+  static @Nullable String utf8(byte[] bytes) {
     // This constructor is much faster than a decoder, but replaces what is not UTF-8.
     String text = new String(bytes, StandardCharsets.UTF_8);
     if (text.indexOf('\ufffd') < 0) {

@@ -68,18 +68,23 @@ public final class ProgressLine {
 
   /** Replaces the line at once. Only for a terminal. */
   public void draw(String text) {
-    out.print(Screen.ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
-    out.flush();
+    String shown = ControlCharacters.escape(text);
+    replaceLine(shown.substring(0, Math.min(shown.length(), columns - 1)));
     lineVisible = true;
   }
 
   /** Erases the line, so that other text can be printed. */
   public void erase() {
     if (lineVisible) {
-      out.print(Screen.ERASE_LINE);
-      out.flush();
+      replaceLine("");
       lineVisible = false;
     }
+  }
+
+  /** Writes bytes, because a {@link TextPrinter} would escape the control sequence. */
+  private void replaceLine(String text) {
+    out.writeBytes((Screen.ERASE_LINE + text).getBytes(StandardCharsets.UTF_8));
+    out.flush();
   }
 
   /** Prints a permanent line. */

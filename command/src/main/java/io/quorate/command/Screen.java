@@ -4,6 +4,8 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** The size of the terminal's window, which Java does not report. */
@@ -27,6 +29,16 @@ public record Screen(int rows, int columns) {
       return true;
     } catch (ReflectiveOperationException failed) {
       throw new IllegalStateException(failed);
+    }
+  }
+
+  /** As {@link #isAttached}, but on Linux also if standard input is redirected, as in a loop. */
+  static boolean showsOutput() {
+    try {
+      String device = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
+      return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty");
+    } catch (IOException notLinux) {
+      return isAttached();
     }
   }
 

@@ -15,26 +15,39 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The streams and the variables of a command. Text is always written as UTF-8, which is how it is
- * stored.
+ * stored. Its {@link ControlCharacters} are escaped, whoever has supplied it. Only bytes that are
+ * written to {@code out} or {@code err} pass unchanged.
  */
 public record Terminal(
     InputStream in, OutputStream out, PrintStream err, Map<String, String> variables) {
   static final String PROGRAM_VARIABLE = "QUORATE_COMMAND";
 
-  private static final int LAST_ASCII = 127;
+  public Terminal {
+    err = new TextPrinter(err);
+  }
 
   /** Writes the fields of a JSON object. */
   public interface Fields {
     void write(JsonGenerator json) throws IOException;
-
-    /** JSON permits raw control characters beyond ASCII, which some terminals obey. */
-    default Fields inAscii() {
-      return json -> write(json.setHighestNonEscapedChar(LAST_ASCII));
-    }
   }
 
   public void println(String line) throws IOException {
-    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    println(line, out);
+  }
+
+  private static void println(String line, OutputStream stream) throws IOException {
+    stream.write((ControlCharacters.escape(line) + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Prints a value's exact bytes, unless a terminal would obey them. */
+  public void printValue(byte[] value) throws IOException {
+    if (!Screen.showsOutput()) {
+      out.write(value);
+      return;
+    }
+    String text = Formats.utf8(value);
+    String shown = text == null ? Formats.visible(value) : ControlCharacters.escape(text);
+    out.write(shown.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -42,7 +55,7 @@ public record Terminal(
    * at the end.
    */
   public PrintStream printer() {
-    return new PrintStream(out, true, StandardCharsets.UTF_8);
+    return new TextPrinter(out);
   }
 
   /** Prints an object on one line. */
@@ -57,8 +70,7 @@ public record Terminal(
       fields.write(json);
       json.writeEndObject();
     }
-    line.write('\n');
-    line.writeTo(stream);
+    println(line.toString(StandardCharsets.UTF_8), stream);
   }
 
   /** The variable's value; null if it is not set, or blank. */

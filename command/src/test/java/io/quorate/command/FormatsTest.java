@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class FormatsTest {
   private static String written(byte[] value) throws IOException {
     var out = new ByteArrayOutputStream();
-    Formats.writeEscaped(out, value);
+    Formats.writeVisible(out, value);
     return out.toString(UTF_8);
   }
 
@@ -47,7 +47,8 @@ final class FormatsTest {
   }
 
   @Test
-  void reportsAlsoEscapeInvisibleCharacters() {
+  void invisibleCharactersAreEscaped() throws IOException {
+    assertThat(written("\u202e\udb40\udc41b")).isEqualTo("\\xe2\\x80\\xae\\xf3\\xa0\\x81\\x81b");
     assertThat(Formats.visible("plain".getBytes(UTF_8))).isEqualTo("plain");
     assertThat(Formats.visible("a\u202e".getBytes(UTF_8))).isEqualTo("a\\xe2\\x80\\xae");
   }

@@ -2,6 +2,7 @@ package io.quorate.cli.inspect;
 
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.MalformedReportException;
+import io.quorate.command.ControlCharacters;
 import io.quorate.command.Screen;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -82,7 +83,7 @@ final class ActivityScreen {
     write(
         lines.stream()
             .limit(rows)
-            .map(line -> Screen.ERASE_LINE + cut(line, screen.columns()) + "\n")
+            .map(line -> Screen.ERASE_LINE + cut(ControlCharacters.escape(line), screen.columns()) + "\n")
             .collect(Collectors.joining("", HOME + WRAP_OFF, ERASE_BELOW + WRAP_ON)));
   }
 

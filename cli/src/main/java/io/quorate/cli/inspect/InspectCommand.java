@@ -65,7 +65,7 @@ abstract class InspectCommand implements Subcommand {
   final void print(Terminal terminal, List<String> lines, Terminal.Fields fields)
       throws IOException {
     if (json.isSet()) {
-      terminal.printJson(fields.inAscii());
+      terminal.printJson(fields);
     } else {
       for (String line : lines) {
         terminal.println(line);

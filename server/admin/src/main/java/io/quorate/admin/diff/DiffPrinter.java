@@ -71,14 +71,13 @@ final class DiffPrinter {
       terminal.println(line(change, key, before, after));
       return;
     }
-    Terminal.Fields fields =
+    terminal.printJson(
         out -> {
           out.writeStringField("change", change);
           out.writeStringField("key", key.toString());
           writeSide(out, "old", before);
           writeSide(out, "new", after);
-        };
-    terminal.printJson(fields.inAscii());
+        });
   }
 
   private static String line(

@@ -50,7 +50,7 @@ public record Mirror(
       throws CommandException, IOException, InterruptedException {
     var keys = new Selection(Key.of(prefix), /* exact= */ false);
     try (Progress progress = Progress.on(terminal, "processed")) {
-      LinePrinter printer = (text, fields) -> json.print(terminal, text, fields.inAscii());
+      LinePrinter printer = (text, fields) -> json.print(terminal, text, fields);
       var report = new RevertReport(RevertReport.Subject.IMPORT, printer, progress);
       var offered = new OfferedCommands(terminal.program(), keys, given);
       return run(new RevertSteps(client, terminal, keys, progress, report, offered), input);

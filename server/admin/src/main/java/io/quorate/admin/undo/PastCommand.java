@@ -38,7 +38,7 @@ abstract class PastCommand extends ClientCommand {
   }
 
   final LinePrinter printer(Terminal terminal) {
-    return (text, fields) -> json.print(terminal, text, fields.inAscii());
+    return (text, fields) -> json.print(terminal, text, fields);
   }
 
   final OfferedCommands offered(Terminal terminal, Selection keys) {

@@ -2,6 +2,7 @@ package io.quorate.loadgen.engine.sweep.progress;
 
 import io.quorate.command.ProgressLine;
 import io.quorate.command.Screen;
+import io.quorate.command.TextPrinter;
 import io.quorate.loadgen.engine.client.CommandContext;
 import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
 import java.io.PrintStream;
@@ -49,7 +50,7 @@ public final class SweepOutput implements AutoCloseable {
       return new SweepOutput(context, true, null);
     }
     BarScreen screen = new BarScreen(context.out(), Screen.measure().columns());
-    PrintStream out = new PrintStream(screen, true, StandardCharsets.UTF_8);
+    PrintStream out = new TextPrinter(screen);
     return new SweepOutput(
         new CommandContext(out, true, context.stop(), context.nodeCommand()), true, screen);
   }
