@@ -24,5 +24,10 @@ if "%QUORATE_PROFILE%"=="node" for %%v in (%MAX_VALUE_BYTES%) do if %%v gtr 1048
 rem Java refuses a minimum above the user's maximum.
 set "QUORATE_LAST="
 set | findstr /r "JAVA.*_OPTIONS=.*MaxHeapFreeRatio" >nul && set "QUORATE_LAST=-XX:MinHeapFreeRatio=0"
-"%QUORATE_JAVA%" %QUORATE_COMMON% "@%QUORATE_LIB%\output.options" "@%QUORATE_OPTIONS%" %QUORATE_LAST% -jar "%QUORATE_LIB%\quorate.jar" %*
+rem Java exits with 1 if it cannot start. Where 1 is a finding about data, the command exits with 101 instead.
+set "QUORATE_STATUS="
+for %%c in (diff verify) do if "%%c"=="%~1" set "QUORATE_STATUS=-Dquorate.statusForOne=101"
+"%QUORATE_JAVA%" %QUORATE_STATUS% %QUORATE_COMMON% "@%QUORATE_LIB%\output.options" "@%QUORATE_OPTIONS%" %QUORATE_LAST% -jar "%QUORATE_LIB%\quorate.jar" %*
+if defined QUORATE_STATUS if %ERRORLEVEL% equ 1 exit /b 2
+if defined QUORATE_STATUS if %ERRORLEVEL% equ 101 exit /b 1
 exit /b %ERRORLEVEL%

@@ -27,6 +27,7 @@ public final class CommandRunner {
    * @param defaultCommand runs if the arguments name no command
    */
   public static void runAndExit(String program, String defaultCommand, String[] arguments) {
+    Supervisor.follow();
     if (defaultCommand.equals("help")) {
       Preloader.start();
     }
@@ -44,7 +45,7 @@ public final class CommandRunner {
     try {
       Subcommand command = parse(defaultCommand, terminal, arguments);
       status = command.statusOfFailure(ExitStatus.FAILED); // stays if the command throws
-      status = execute(command, terminal);
+      status = Supervisor.encode(execute(command, terminal));
     } catch (OutOfMemoryError full) {
       // For the other commands, a node's status would mean "not found".
       status = defaultCommand.equals("node") ? ExitStatus.JVM_FAILED : status;

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The class cache that the launcher makes for commands. */
 final class CommandCacheIT {
@@ -47,6 +49,34 @@ final class CommandCacheIT {
     assertThat(quorate.output(lose + "quorate lock job quorate get key")).isEqualTo("v");
   }
 
+  /** A stand-in for the cache names the layout, and a function for exec prints Java's options. */
+  @ParameterizedTest
+  @CsvSource({
+    "diff, -XX:MaxRAM=16g, -Dlayout=",
+    "diff, -XX:MaxRAM=64g, -Dlayout=-XX:-UseCompressedOops",
+    "import, -Xmx40g, -Dlayout=-XX:-UseCompressedOops",
+    "export, -XX:MaxRAM=16g -XX:+UseZGC, -Dlayout=",
+    "get, -XX:MaxRAM=64g, -Dlayout=",
+    "lock, -Xmx40g, ''",
+    "diff, -XX:ObjectAlignmentInBytes=16, ''",
+    "node, -XX:MaxRAM=16g, -Dlayout=node",
+    "node, -XX:MaxRAM=64g, ''",
+    "node, -XX:MaxRAM=16g -XX:+UseZGC, ''"
+  })
+  void javaGetsOnlyACacheThatFitsItsHeap(String command, String options, String cache)
+      throws IOException {
+    Files.writeString(
+        quorate.home().resolve("lib/class-cache"),
+        "if [ $1 = nodes ]; then echo -Dlayout=node; else echo \"-Dlayout=$4\"; fi");
+    quorate.set("JAVA_TOOL_OPTIONS", options);
+    String printOptions = "exec() { case $1:$2 in sh:*/class-cache) builtin exec \"$@\";; esac; printf '%s\\n' \"$@\"; exit; }";
+
+    String printed = quorate.output(printOptions + "; export -f exec; bash bin/quorate " + command);
+
+    assertThat(printed.lines().filter(line -> line.startsWith("-Dlayout=")).findAny().orElse(""))
+        .isEqualTo(cache);
+  }
+
   @Test
   void aKilledTrainingIsNotRepeated() throws IOException {
     Files.writeString(quorate.home().resolve("lib/train-commands"), "echo >>trained");
@@ -70,9 +100,11 @@ final class CommandCacheIT {
     assertThat(quorate.output("echo >>\"$LIB/quorate.jar\";" + cache + cache))
         .hasLineCount(1)
         .isNotEqualTo(first);
+    String large = cache.replace(";", " -XX:-UseCompressedOops;");
+    assertThat(quorate.output(large + large)).hasLineCount(1).isNotEqualTo(quorate.output(cache));
     assertThat(quorate.output("chmod g+w \"$LIB/quorate.jar.cache\";" + cache + cache))
         .contains("/.cache/");
     assertThat(quorate.output("chmod o+w .cache;" + cache + cache)).isEmpty();
-    assertThat(directory.resolve("trained")).content().hasLineCount(3);
+    assertThat(directory.resolve("trained")).content().hasLineCount(4);
   }
 }

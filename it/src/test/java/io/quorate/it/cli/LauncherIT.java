@@ -151,7 +151,7 @@ final class LauncherIT {
     Files.createDirectories(checkout.target());
     checkout.protect();
     Result unbuilt = runAsAnotherUser();
-    assertThat(unbuilt.status()).isEqualTo(1);
+    assertThat(unbuilt.status()).isEqualTo(2);
     assertThat(unbuilt.printed().lines())
         .singleElement()
         .asString()
