@@ -172,6 +172,18 @@ final class StudentStoreIT {
     assertThat(report("bob")).contains("start new thread");
   }
 
+  @Test
+  void buildRunsWithinItsLimit() throws Exception {
+    String limit = "cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes";
+    Files.writeString(
+        student("ann", code -> code).resolve("Dockerfile"),
+        "FROM " + IMAGE + "\nRUN " + limit + "; exit 137\n");
+
+    assertThat(grade(directory, "ann/lab4").waitFor()).isOne();
+    assertThat(results.resolve("ann/store.log")).content().contains(Long.toString(4L << 30));
+    assertThat(rows()).singleElement().asString().contains("4096 MiB of memory");
+  }
+
   private Path student(String name, UnaryOperator<String> edit) throws IOException {
     Path folder = Files.createDirectories(directory.resolve(name).resolve("lab4"));
     Files.copy(SOURCES.resolve("docker-compose.yml"), folder.resolve("docker-compose.yml"));

@@ -60,6 +60,7 @@ public final class Deployment implements AutoCloseable {
   /** The missing files that were replaced, each as a clause. */
   private final List<String> standIns;
 
+  private final String projectName;
   private final Path results;
   private final Path mounts;
   private final Consumer<String> warn;
@@ -73,13 +74,14 @@ public final class Deployment implements AutoCloseable {
       Submission store, ComposeProgram program, boolean trusted, Consumer<String> warn)
       throws CommandException, IOException {
     this.warn = warn;
+    projectName = store.project();
     results = store.results();
     own = new Corrections(store.ownTarget());
     Path directory = store.composeDirectory();
     Map<String, String> variables = DockerVariables.forReading(program.environment(), directory);
     Privileges privileges = new Privileges(store.folder());
     // Compose cannot derive a project's name from a folder without Latin letters or digits.
-    ComposeProgram named = program.with("-p", store.project());
+    ComposeProgram named = program.with("-p", projectName);
     var project =
         ComposeProject.readWithStandIns(
             store.composeSource().orElse(directory),
@@ -102,7 +104,7 @@ public final class Deployment implements AutoCloseable {
     isolated = new IsolatedFile(store.folder(), mounts);
   }
 
-  /** Writes an isolated copy of the Compose file into the results, and builds its nodes. */
+  /** Writes an isolated copy of the Compose file into the results, and builds its images. */
   public void build(StopSignal stop) throws CommandException, IOException {
     isolated.rewrite(merged, stop);
     PrivateProxies proxies = PrivateProxies.read(compose.environment());
@@ -113,25 +115,16 @@ public final class Deployment implements AutoCloseable {
     }
     SavedFile.write(results.resolve(FILE), Json.pretty(merged));
     SavedFile.write(results.resolve(TargetDraft.OVERRIDE), draft.overrideText());
-    String[] nodes = draft.services().toArray(String[]::new);
     if (stop.isRequested()) {
       throw CommandException.failed(StopSignal.STOPPED);
     }
-    ComposeProgram.Result built = compose.with("build", "--force-rm").with(nodes).run(stop);
-    if (!log(built)) {
-      throw CommandException.failed(whyNotBuilt(built.output()));
+    var docker = new ComposeProgram(List.of("docker"), compose.environment());
+    LimitedBuild.Failure failure =
+        new LimitedBuild(compose, docker, projectName, LimitedBuild.MEMORY_MEBIBYTES, this::log, stop)
+            .run(merged.path("services"));
+    if (failure != null) {
+      throw CommandException.failed(reason(failure.problem(), failure.cause()));
     }
-  }
-
-  private String whyNotBuilt(String output) {
-    if (output.contains("option requires BuildKit")) {
-      return "this machine's Docker builds without BuildKit, which the Dockerfile needs; install Compose 2 and Buildx. That is no fault of the store";
-    }
-    // Before 1.27, Compose takes the override file, which has no version, for one of version 1.
-    if (output.contains("Version mismatch: file")) {
-      return "this machine's Docker Compose is too old; install Compose 2. That is no fault of the store";
-    }
-    return reason("the store does not build", StoreLog.cause(output));
   }
 
   /** One line for the class table. A file that was missing may be the cause behind the cause. */

@@ -27,7 +27,7 @@ public final class DockerVariables {
           "COMPOSE_PROFILES");
 
   /**
-   * What selects the engine and the builder. Only the copy, which has no variables left, runs with
+   * What selects the engine. Only the copy, which has no variables left, runs with
    * them.
    */
   private static final Set<String> FOR_RUNNING =
@@ -43,12 +43,8 @@ public final class DockerVariables {
           "DOCKER_CONTENT_TRUST",
           "DOCKER_CONTENT_TRUST_SERVER",
           "DOCKER_DEFAULT_PLATFORM",
-          "DOCKER_BUILDKIT",
-          "BUILDKIT_HOST",
           "BUILDKIT_PROGRESS",
-          "BUILDX_BUILDER",
-          "BUILDX_CONFIG",
-          "COMPOSE_DOCKER_CLI_BUILD");
+          "BUILDX_CONFIG");
 
   private DockerVariables() {}
 
