@@ -12,7 +12,9 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Prints the exact bytes of a value. On a terminal, control characters are escaped.")
+@Command(
+    description =
+        "Prints the exact bytes of a value. On a terminal, control characters are escaped.")
 final class GetCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
   private String key = "";

@@ -133,7 +133,7 @@ final class StatusCommand extends ClientCommand {
 
   private static void column(
       Table<ClusterStatus.Node> table, String heading, Function<ClusterStatus.Node, String> text) {
-    table.column(heading, Table.LEFT, text.andThen(Formats::escaped));
+    table.column(heading, Table.LEFT, text.andThen(Formats::visible));
   }
 
   /**

@@ -99,7 +99,8 @@ final class OperatorTest {
     assertThat(run("", "get", "k").out()).isEqualTo("kept");
 
     assertThat(run("[]", "import").status()).isZero();
-    assertThat(run("", "import", Files.createFile(files.resolve("none")).toString()).status()).isZero();
+    assertThat(run("", "import", Files.createFile(files.resolve("none")).toString()).status())
+        .isZero();
     assertThat(run("", "put", "k", "").status()).isZero();
     assertThat(run("", "get", "k").out()).isEmpty();
   }

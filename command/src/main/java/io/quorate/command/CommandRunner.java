@@ -5,11 +5,9 @@ import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -38,8 +36,7 @@ public final class CommandRunner {
       variables.put(Terminal.PROGRAM_VARIABLE, program);
     }
     var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out));
-    var err =
-        new TextPrinter(new FileOutputStream(FileDescriptor.err));
+    var err = new TextPrinter(new FileOutputStream(FileDescriptor.err));
     var terminal = new Terminal(System.in, out, err, variables);
     int status = ExitStatus.FAILED;
     try {

@@ -18,8 +18,8 @@ public final class Formats {
   private Formats() {}
 
   /**
-   * Text for one cell of one line. Backslashes and {@link ControlCharacters} are escaped, as printf's %b
-   * reads them.
+   * Text for one cell of one line. Backslashes and {@link ControlCharacters} are escaped, as
+   * printf's %b reads them.
    */
   public static String visible(String text) {
     int special = nextSpecial(text, 0);

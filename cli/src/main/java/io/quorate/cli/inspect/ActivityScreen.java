@@ -83,7 +83,11 @@ final class ActivityScreen {
     write(
         lines.stream()
             .limit(rows)
-            .map(line -> Screen.ERASE_LINE + cut(ControlCharacters.escape(line), screen.columns()) + "\n")
+            .map(
+                line ->
+                    Screen.ERASE_LINE
+                        + cut(ControlCharacters.escape(line), screen.columns())
+                        + "\n")
             .collect(Collectors.joining("", HOME + WRAP_OFF, ERASE_BELOW + WRAP_ON)));
   }
 

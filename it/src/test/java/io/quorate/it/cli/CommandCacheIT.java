@@ -69,7 +69,8 @@ final class CommandCacheIT {
         quorate.home().resolve("lib/class-cache"),
         "if [ $1 = nodes ]; then echo -Dlayout=node; else echo \"-Dlayout=$4\"; fi");
     quorate.set("JAVA_TOOL_OPTIONS", options);
-    String printOptions = "exec() { case $1:$2 in sh:*/class-cache) builtin exec \"$@\";; esac; printf '%s\\n' \"$@\"; exit; }";
+    String printOptions =
+        "exec() { case $1:$2 in sh:*/class-cache) builtin exec \"$@\";; esac; printf '%s\\n' \"$@\"; exit; }";
 
     String printed = quorate.output(printOptions + "; export -f exec; bash bin/quorate " + command);
 

@@ -100,7 +100,8 @@ public final class DumpParser {
     }
   }
 
-  private static boolean parseJson(RewindableInput bytes, Settings settings, Spool spool, Tally tally)
+  private static boolean parseJson(
+      RewindableInput bytes, Settings settings, Spool spool, Tally tally)
       throws IOException, CommandException {
     DumpFormat format =
         settings.format() == null ? DumpFormat.detect(bytes.preview()) : settings.format();

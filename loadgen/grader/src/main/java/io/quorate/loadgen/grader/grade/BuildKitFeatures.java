@@ -21,7 +21,8 @@ final class BuildKitFeatures {
           // A here-document.
           Pattern.compile("(?im)^\\h*(RUN|COPY|ADD)\\h.*(?<!<)<<-?[\"']?[a-z_]"),
           // Arguments that only BuildKit defines.
-          Pattern.compile("(?m)^\\h*(?i:ARG)\\h.*\\b(TARGET|BUILD)(PLATFORM|OS|ARCH|VARIANT)\\b(?!=)"),
+          Pattern.compile(
+              "(?m)^\\h*(?i:ARG)\\h.*\\b(TARGET|BUILD)(PLATFORM|OS|ARCH|VARIANT)\\b(?!=)"),
           Pattern.compile("--platform=\"?\\$\\{?(TARGET|BUILD)PLATFORM"));
 
   private BuildKitFeatures() {}

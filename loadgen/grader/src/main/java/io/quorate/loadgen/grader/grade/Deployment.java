@@ -120,7 +120,8 @@ public final class Deployment implements AutoCloseable {
     }
     var docker = new ComposeProgram(List.of("docker"), compose.environment());
     LimitedBuild.Failure failure =
-        new LimitedBuild(compose, docker, projectName, LimitedBuild.MEMORY_MEBIBYTES, this::log, stop)
+        new LimitedBuild(
+                compose, docker, projectName, LimitedBuild.MEMORY_MEBIBYTES, this::log, stop)
             .run(merged.path("services"));
     if (failure != null) {
       throw CommandException.failed(reason(failure.problem(), failure.cause()));

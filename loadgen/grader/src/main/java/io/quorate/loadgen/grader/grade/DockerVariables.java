@@ -26,10 +26,7 @@ public final class DockerVariables {
           "DOCKER_CONFIG",
           "COMPOSE_PROFILES");
 
-  /**
-   * What selects the engine. Only the copy, which has no variables left, runs with
-   * them.
-   */
+  /** What selects the engine. Only the copy, which has no variables left, runs with them. */
   private static final Set<String> FOR_RUNNING =
       Set.of(
           "XDG_CACHE_HOME",

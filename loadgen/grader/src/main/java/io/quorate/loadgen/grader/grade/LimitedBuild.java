@@ -50,7 +50,8 @@ record LimitedBuild(
     int major = version.matches() ? Integer.parseInt(version.group(1)) : 0;
     int minor = version.matches() ? Integer.parseInt(version.group(2)) : 0;
     if (major == 2 && minor < 18 && services.valueStream().anyMatch(each -> each.has("build"))) {
-      return ofMachine("this machine's Docker Compose cannot limit a build's memory; install Compose 2.20");
+      return ofMachine(
+          "this machine's Docker Compose cannot limit a build's memory; install Compose 2.20");
     }
     boolean selectsBuilder = major > 2 || (major == 2 && minor >= 20);
     if (services.valueStream().anyMatch(each -> BuildKitFeatures.areUsedBy(each.path("build")))) {

@@ -47,7 +47,8 @@ final class LimitedBuildTest {
     var docker =
         new ComposeProgram(
             List.of("sh", "-c", DOCKER, "docker"),
-            Map.of("VERSION", version, "FAILS", failingCall, "ERROR", error, "DOCKER_BUILDKIT", "1"));
+            Map.of(
+                "VERSION", version, "FAILS", failingCall, "ERROR", error, "DOCKER_BUILDKIT", "1"));
     LimitedBuild.Failure failure =
         new LimitedBuild(
                 docker,

@@ -6,7 +6,6 @@ import io.quorate.command.TextPrinter;
 import io.quorate.loadgen.engine.client.CommandContext;
 import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
