@@ -78,6 +78,9 @@ record LimitedBuild(
   }
 
   private @Nullable Failure withBuildKit() {
+    if (!docker.with("buildx", "version").run().succeeded()) {
+      return withoutBuildKit("");
+    }
     ComposeProgram remove = docker.with("buildx", "rm", "--force", builder);
     remove.run(); // that of a run that was killed
     try {

@@ -96,13 +96,13 @@ final class LimitedBuildTest {
   @CsvSource({
     "2.17.3, RUN make, cannot limit a build's memory",
     "1.29.2, RUN <<EOF, without BuildKit",
-    "5.0.0, RUN <<EOF, unknown command"
+    "5.0.0, RUN <<EOF, invalid driver option"
   })
   void nothingIsBuiltWithoutALimit(String compose, String instruction, String reason)
       throws IOException {
     version = compose;
-    failingCall = "buildx";
-    error = "unknown command";
+    failingCall = "buildx create";
+    error = "invalid driver option";
     assertThat(build(instruction)).contains(reason, "no fault of the store");
     assertThat(calls).isSubsetOf(CREATE);
   }
