@@ -27,7 +27,7 @@ final class TerminalTest {
     terminal.println(text);
     for (PrintStream stream : List.of(terminal.err(), terminal.printer())) {
       stream.println(text);
-      stream.println(new StringBuilder(text));
+      stream.println((Object) text);
       stream.printf(Locale.ROOT, "%s%n", text);
       stream.append(text).println();
     }
