@@ -29,7 +29,8 @@ final class ClientConnection {
                 Credentials.UNSECURED,
                 new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
                 () -> false,
-                routes.counts()));
+                routes.counts(),
+                System::nanoTime));
   }
 
   /** Makes the pipeline read the bytes as from a socket: in one pooled buffer outside the heap. */

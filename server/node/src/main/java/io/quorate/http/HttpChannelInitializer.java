@@ -12,6 +12,7 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.LoopTurns;
 import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.request.BodyAggregationHandler;
 import io.quorate.http.request.BodyLimitHandler;
@@ -37,6 +38,7 @@ import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +56,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final AccessCheckHandler accessCheck;
   private final ConnectionLimit connectionLimit;
   private final Map<EventLoop, TurnQueue> handshakes = new ConcurrentHashMap<>();
-  private final Map<EventLoop, TurnQueue> listings = new ConcurrentHashMap<>();
+  private final Map<EventLoop, LoopTurns> turns = new ConcurrentHashMap<>();
   private final HeadValidationHandler headValidation = new HeadValidationHandler();
   private final RoutingHandler routing;
   private final NodeLoad load;
@@ -67,11 +69,13 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final BooleanSupplier stopping;
   private final HttpCounts counts;
   private final CurrentRoutes currentRoutes;
+  private final LongSupplier clock;
 
   /**
    * @param connections collects every connection, so that shutdown can close them
    * @param stopping whether the server has stopped accepting requests
    * @param counts response counters
+   * @param clock measures the work that takes turns, in nanoseconds
    */
   HttpChannelInitializer(
       CurrentRoutes currentRoutes,
@@ -80,7 +84,9 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
       Credentials credentials,
       ChannelGroup connections,
       BooleanSupplier stopping,
-      HttpCounts counts) {
+      HttpCounts counts,
+      LongSupplier clock) {
+    this.clock = clock;
     this.currentRoutes = currentRoutes;
     this.connections = connections;
     this.stopping = stopping;
@@ -126,7 +132,8 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
             caller,
             guard,
             load,
-            queueOf(channel, listings, TurnQueue.LISTING_BUDGET_NANOS),
+            currentRoutes,
+            turns.computeIfAbsent(channel.eventLoop(), loop -> LoopTurns.of(loop, clock)),
             framing,
             options,
             counts);
@@ -134,7 +141,10 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
     if (isTlsEnabled()) {
-      TurnQueue queue = queueOf(channel, handshakes, TurnQueue.HANDSHAKE_BUDGET_NANOS);
+      TurnQueue queue =
+          handshakes.computeIfAbsent(
+              channel.eventLoop(),
+              loop -> new TurnQueue(loop, TurnQueue.HANDSHAKE_BUDGET_NANOS, clock));
       pipeline.addLast(
           new TlsDetectionHandler(
               credentials, caller, options.timeouts().headNanos(), counts, queue));
@@ -168,12 +178,6 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     if (stopping.getAsBoolean()) {
       stop(channel);
     }
-  }
-
-  private static TurnQueue queueOf(
-      Channel channel, Map<EventLoop, TurnQueue> queues, long budgetNanos) {
-    return queues.computeIfAbsent(
-        channel.eventLoop(), loop -> new TurnQueue(loop, budgetNanos, System::nanoTime));
   }
 
   private static void logConnection(Channel channel) {

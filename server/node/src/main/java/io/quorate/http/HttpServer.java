@@ -13,7 +13,6 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.audit.WriteAttribution;
 import io.quorate.core.identity.ClusterHeader;
-import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.ForwardQueues;
@@ -89,7 +88,8 @@ public final class HttpServer {
             credentials,
             connections,
             () -> stopping,
-            budgets.counts());
+            budgets.counts(),
+            System::nanoTime);
     this.forwarding =
         toLeader == null
             ? null
@@ -98,7 +98,7 @@ public final class HttpServer {
                 new ForwardQueues(
                     toLeader, options.load(), pipeline.load(), pipeline.connectionLimit()),
                 Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
-                this::dispatchToCurrentRole);
+                currentRoutes::dispatch);
     memory.onOverdraft(new ConnectionEvictor(memory, connections)::evict);
   }
 
@@ -188,11 +188,6 @@ public final class HttpServer {
   /** The latencies of the writes that this node has completed, for each quorum. */
   public Collection<DurationCounts> writeLatencies() {
     return budgets.counts().writes().values();
-  }
-
-  private void dispatchToCurrentRole(Exchange exchange) {
-    String path = exchange.target().path();
-    currentRoutes.get().routes().find(exchange.method(), path).action().handle(exchange);
   }
 
   /**

@@ -245,6 +245,7 @@ final class RouteTable {
             budgets.counts().activity);
     Routes routes =
         new Routes(options.bodies().maxValueBytes(), budgets.counts())
+            .servedBy(replica)
             .withBody(
                 HttpMethod.POST,
                 Paths.REPLICATION,

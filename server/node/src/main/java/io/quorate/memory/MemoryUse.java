@@ -10,7 +10,7 @@ public enum MemoryUse {
   BODIES(256),
   /** The bodies of requests that are forwarded to the leader. */
   FORWARDED_BODIES(256),
-  /** Requests that wait outside the core: for a leader, for an expiry, or while forwarded. */
+  /** Requests that wait outside the core: for a turn, a leader or an expiry, or while forwarded. */
   WAITS(1024),
   /** Writes on their way from another event loop to the core's. */
   HANDOFFS(1024),

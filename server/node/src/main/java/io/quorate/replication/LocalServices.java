@@ -26,6 +26,7 @@ import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.export.StateExport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -167,6 +168,19 @@ final class LocalServices implements NodeServices {
   @Override
   public <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read) {
     return driver.onLoop(() -> read.apply(core.store()));
+  }
+
+  @Override
+  public CompletionStage<?> awaitNextIteration() {
+    EventLoop loop = driver.loop();
+    CompletableFuture<Boolean> reached = new CompletableFuture<>();
+    if (loop.inEventLoop()) {
+      reached.complete(true);
+    } else {
+      // Ordinary tasks run for up to a second before the loop polls for I/O; a scheduled one waits.
+      loop.execute(() -> loop.schedule(() -> reached.complete(true), 0, TimeUnit.NANOSECONDS));
+    }
+    return reached;
   }
 
   @Override

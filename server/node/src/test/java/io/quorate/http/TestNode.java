@@ -43,6 +43,9 @@ public class TestNode implements NodeServices {
   /** The number of calls of {@link #readOnEventLoop}. */
   public int eventLoopReads;
 
+  /** Incomplete while the node's loop is behind with the work of other loops. */
+  public CompletableFuture<Boolean> nextIteration = CompletableFuture.completedFuture(true);
+
   CompletionStage<StoreDigest> digest =
       CompletableFuture.completedFuture(new StoreDigest("n0", 6, 7, 3, "abcd"));
 
@@ -81,6 +84,11 @@ public class TestNode implements NodeServices {
 
   TestNode(Supplier<Store> store) {
     this.store = store;
+  }
+
+  @Override
+  public CompletionStage<?> awaitNextIteration() {
+    return nextIteration;
   }
 
   @Override

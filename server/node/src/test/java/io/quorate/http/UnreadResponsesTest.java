@@ -181,6 +181,7 @@ final class UnreadResponsesTest {
         Credentials.UNSECURED,
         new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
         () -> false,
-        routes.counts());
+        routes.counts(),
+        () -> 0);
   }
 }

@@ -6,7 +6,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
-import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
@@ -16,12 +15,16 @@ import io.quorate.replication.api.Replica;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** One connection to a replica's pipeline, without a socket. */
 public final class Wire {
 
   private static final int MAX_TURNS = 10_000;
   private static final long IMMEDIATE_NANOS = 1_000;
+
+  /** Work takes no time, so a slow machine defers no request. */
+  private static final LongSupplier NO_TIME = () -> 0;
 
   public final EmbeddedChannel channel;
   private final HttpChannelInitializer pipeline;
@@ -41,29 +44,34 @@ public final class Wire {
 
   public Wire(Routes routes, HttpOptions options, Credentials credentials) {
     this(
+        new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
+        options,
+        credentials,
+        NO_TIME);
+  }
+
+  /**
+   * @param clock measures the work that takes turns
+   */
+  public Wire(
+      CurrentRoutes routes, HttpOptions options, Credentials credentials, LongSupplier clock) {
+    this(
         new HttpChannelInitializer(
-            new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
+            routes,
             options,
             NodeMemory.unlimited(),
             credentials,
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
             () -> false,
-            routes.counts()));
+            routes.get().routes().counts(),
+            clock));
   }
 
   /** A connection without the fast path: Netty's decoder decodes every request. */
   public static Wire withoutFastPath(Replica replica, HttpOptions options) {
-    return new Wire(
-        new HttpChannelInitializer(
-            new CurrentRoutes(
-                new CurrentRoutes.RoleRoutes(
-                    HttpServer.routes(replica, options), FastPathDecoder.none())),
-            options,
-            NodeMemory.unlimited(),
-            Credentials.UNSECURED,
-            new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
-            () -> false,
-            new HttpCounts()));
+    var routes =
+        new CurrentRoutes.RoleRoutes(HttpServer.routes(replica, options), FastPathDecoder.none());
+    return new Wire(new CurrentRoutes(routes), options, Credentials.UNSECURED, NO_TIME);
   }
 
   private Wire(HttpChannelInitializer pipeline) {
@@ -87,7 +95,8 @@ public final class Wire {
     long dueNanos = 0;
     for (int turn = 0; turn < MAX_TURNS && dueNanos >= 0 && dueNanos <= IMMEDIATE_NANOS; turn++) {
       channel.runPendingTasks();
-      dueNanos = channel.runScheduledPendingTasks();
+      long scheduledNanos = channel.runScheduledPendingTasks();
+      dueNanos = channel.hasPendingTasks() ? 0 : scheduledNanos;
     }
   }
 

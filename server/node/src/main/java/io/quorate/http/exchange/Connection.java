@@ -29,6 +29,6 @@ public interface Connection {
   /** The budget that all connections of the node share. */
   WaitBudget waits();
 
-  /** The queue that all listings and counts of the connection's event loop share. */
-  TurnQueue listings();
+  /** The queues that all connections of the event loop share. */
+  LoopTurns turns();
 }

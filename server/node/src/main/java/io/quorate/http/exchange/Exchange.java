@@ -451,9 +451,9 @@ public sealed class Exchange permits SampledExchange {
     return connection.waits();
   }
 
-  /** Returns the queue that all listings and counts of the connection's event loop share. */
-  public TurnQueue listings() {
-    return connection.listings();
+  /** Returns the queues that all connections of the event loop share. */
+  public LoopTurns turns() {
+    return connection.turns();
   }
 
   /** Marks this administrative request for the audit log. */

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
+import io.quorate.replication.api.Replica;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,19 +27,26 @@ public final class Routes {
    * @param maxBodyBytes maximum body size
    * @param budget memory budget for the body; null if the body is discarded
    * @param kind the request kind for metrics
+   * @param workload what the work of a request grows with
    */
   public record Match(
       Permission permission,
       Action action,
       int maxBodyBytes,
       @Nullable MemoryAccount budget,
-      RequestKind kind) {
+      RequestKind kind,
+      Workload workload) {
+
+    /** Returns a route that discards the body, and counts as neither a read nor a write. */
+    public static Match other(Permission permission, Action action, int maxBodyBytes) {
+      return new Match(permission, action, maxBodyBytes, null, RequestKind.OTHER, Workload.FIXED);
+    }
 
     /** Returns this route, without a budget if the action needs no body given these headers. */
     public Match of(HttpHeaders headers) {
       return budget == null || action.readsBody(headers)
           ? this
-          : new Match(permission, action, maxBodyBytes, null, kind);
+          : new Match(permission, action, maxBodyBytes, null, kind, workload);
     }
   }
 
@@ -51,6 +59,9 @@ public final class Routes {
   /** The route for all other paths; null for 404. */
   private @Nullable Match fallback;
 
+  /** Null while the node is starting. */
+  private @Nullable Replica replica;
+
   /**
    * @param maxBodyBytes maximum body size, unless a route overrides it
    * @param counts response counters
@@ -62,6 +73,20 @@ public final class Routes {
 
   public HttpCounts counts() {
     return counts;
+  }
+
+  /** Sets the replica behind these routes. Routes for keys need one. */
+  public Routes servedBy(Replica role) {
+    replica = role;
+    return this;
+  }
+
+  public Replica replica() {
+    Replica role = replica;
+    if (role == null) {
+      throw new IllegalStateException("these routes have no replica");
+    }
+    return role;
   }
 
   /** Adds a route for GET and HEAD. */
@@ -86,7 +111,14 @@ public final class Routes {
       Action action,
       int bodyBytes,
       @Nullable MemoryAccount budget) {
-    Match match = new Match(needs, action, bodyBytes, budget, RequestKind.of(method, path));
+    Match match =
+        new Match(
+            needs,
+            action,
+            bodyBytes,
+            budget,
+            RequestKind.of(method, path),
+            Workload.of(method, path));
     Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
     paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);
     return this;
@@ -94,13 +126,13 @@ public final class Routes {
 
   /** Adds a route for all methods of one path. The body is ignored. */
   public Routes at(String path, Permission needs, Action action) {
-    anyMethod.put(path, new Match(needs, action, maxBodyBytes, null, RequestKind.OTHER));
+    anyMethod.put(path, Match.other(needs, action, maxBodyBytes));
     return this;
   }
 
   /** Sets the action for all other paths. The body is ignored. */
   public Routes otherwise(Action action) {
-    fallback = new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
+    fallback = Match.other(Permission.NOTHING, action, maxBodyBytes);
     return this;
   }
 
@@ -142,6 +174,6 @@ public final class Routes {
 
   private Match rejecting(Function<Exchange, Problem> problem) {
     Action.Refusing action = exchange -> exchange.refusal(problem.apply(exchange));
-    return new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
+    return Match.other(Permission.NOTHING, action, maxBodyBytes);
   }
 }

@@ -4,11 +4,12 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Spreads one kind of costly work, such as TLS handshakes or listings, over the iterations of an
+ * Spreads one kind of costly work, such as TLS handshakes or batches, over the iterations of an
  * event loop. Thousands of connections can be ready at once, and their work would hold up the
  * heartbeats until the followers elect another leader. Confined to that event loop.
  */
@@ -16,8 +17,8 @@ public final class TurnQueue {
   /** How long the handshakes of one iteration may take: a tenth of the read lease on fast links. */
   public static final long HANDSHAKE_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** Shorter, because listings can go on all day, and a write waits for several iterations. */
-  public static final long LISTING_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** Shorter, because requests can go on all day, and a write waits for several iterations. */
+  public static final long REQUEST_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** A piece of work that is not interrupted. */
   public static final class Step {
@@ -52,6 +53,7 @@ public final class TurnQueue {
   private long spentNanos;
   private boolean renewalScheduled;
   private boolean running;
+  private boolean suspended;
 
   public TurnQueue(EventExecutor loop, long budgetNanos, LongSupplier clock) {
     this.loop = loop;
@@ -61,7 +63,7 @@ public final class TurnQueue {
 
   /** Whether {@link #submit} would run a step before it returns. */
   public boolean isFree() {
-    return !running && spentNanos < budgetNanos && waiting.isEmpty();
+    return !running && hasBudget() && waiting.isEmpty();
   }
 
   /** Runs a step now if the budget allows it, and otherwise in its turn. */
@@ -75,10 +77,25 @@ public final class TurnQueue {
     return step;
   }
 
+  /** Starts no further step until the stage completes, which it may do on any thread. */
+  void suspendUntil(CompletionStage<?> stage) {
+    suspended = true;
+    stage.whenCompleteAsync((result, failure) -> resume(), loop);
+  }
+
+  private void resume() {
+    suspended = false;
+    runWithinBudget();
+  }
+
+  private boolean hasBudget() {
+    return !suspended && spentNanos < budgetNanos;
+  }
+
   private void runWithinBudget() {
     running = true;
     try {
-      while (spentNanos < budgetNanos && !waiting.isEmpty()) {
+      while (hasBudget() && !waiting.isEmpty()) {
         scheduleRenewal();
         long startNanos = clock.getAsLong();
         waiting.remove().work.run();

@@ -4,9 +4,9 @@ import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
 
 /**
- * A memory budget for the requests that wait outside the core: for a leader, for an expiry, or
- * while they are forwarded. The last request may exceed the limit, so that a request of any size
- * can wait. Thread-safe.
+ * A memory budget for the requests that wait outside the core: for their turn, for a leader, for an
+ * expiry, or while they are forwarded. The last request may exceed the limit, so that a request of
+ * any size can wait. Thread-safe.
  */
 public final class WaitBudget {
 
@@ -15,6 +15,9 @@ public final class WaitBudget {
 
   /** For the renewals and deletes that find the budget full: some hundreds of them. */
   private static final long RESERVE_BYTES = 256 << 10;
+
+  /** Large requests may take this many times as much as they leave free. */
+  private static final int LARGE_SHARE = 3;
 
   private final MemoryAccount account;
   private final MemoryAccount reserve = MemoryAccount.withLimit(RESERVE_BYTES);
@@ -41,6 +44,11 @@ public final class WaitBudget {
   /** Whether this request may wait. */
   public boolean admits(Exchange exchange) {
     return !account.isFull() || (exchange.isRenewalOrDelete() && !reserve.isFull());
+  }
+
+  /** Whether a large request may wait for its turn. A flood of those must not keep out others. */
+  public boolean admitsLarge() {
+    return account.fits(1 + account.usedBytes() / LARGE_SHARE);
   }
 
   /**

@@ -1,12 +1,13 @@
 package io.quorate.http.request;
 
+import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the routes of the node's current role. They are looked up once per request, so a single
- * role handles a request from start to finish.
+ * Holds the routes of the node's current role. They are looked up once per request, and again for
+ * one that has waited and that no role has taken yet.
  */
 public final class CurrentRoutes {
 
@@ -38,6 +39,11 @@ public final class CurrentRoutes {
     if (active == null) {
       active = first;
     }
+  }
+
+  /** Passes a complete request to the current role, whichever role it was matched in. */
+  public void dispatch(Exchange exchange) {
+    get().routes().find(exchange.method(), exchange.target().path()).action().handle(exchange);
   }
 
   public RoleRoutes get() {

@@ -17,19 +17,20 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.LoopTurns;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.SampledExchange;
-import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.exchange.WaitBudget;
+import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a connection's responses in request order, and decides when the connection closes. Pauses
- * reading while too many requests or response bytes are pending, or while the client is not
- * reading.
+ * reading while too many requests or response bytes are pending, while a request waits for its
+ * turn, or while the client is not reading.
  *
  * <p>Wraps each request head in an {@link Exchange} for the next handlers, and passes body content
  * on unchanged. A {@link FastPathRequest} is dispatched directly. Responses that complete during a
@@ -44,7 +45,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final Caller caller;
   private final AccessControl guard;
   private final NodeLoad nodeLoad;
-  private final TurnQueue listings;
+  private final LoopTurns turns;
+  private final RequestDispatcher dispatcher;
   private final ConnectionLoad load;
   private final PendingRequests pending;
   private final HttpCounts counts;
@@ -78,7 +80,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       Caller caller,
       AccessControl guard,
       NodeLoad nodeLoad,
-      TurnQueue listings,
+      CurrentRoutes currentRoutes,
+      LoopTurns turns,
       ResponseHeadEncoder framing,
       HttpOptions options,
       HttpCounts counts) {
@@ -87,7 +90,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.caller = caller;
     this.guard = guard;
     this.nodeLoad = nodeLoad;
-    this.listings = listings;
+    this.turns = turns;
+    this.dispatcher = new RequestDispatcher(currentRoutes, turns, () -> scheduleDrain(context()));
     this.load = new ConnectionLoad(nodeLoad, traffic, options.timeouts().responseNanos());
     this.pending = new PendingRequests(options.load().maxPipelinedRequests());
     this.counts = counts;
@@ -148,7 +152,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (!guard.refuses(request, false) && (excess == null || excess.admits(request))) {
       Problem refusal = nodeLoad.refusal(request);
       if (refusal == null) {
-        DispatchHandler.dispatchReceived(request);
+        dispatcher.dispatchReceived(request);
       } else {
         request.refuse(refusal);
       }
@@ -167,7 +171,10 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private boolean mustPause(ChannelHandlerContext ctx) {
-    return pending.isFull() || traffic.awaitsDisk() || !writer.isWritable(ctx);
+    return pending.isFull()
+        || dispatcher.isDeferring()
+        || traffic.awaitsDisk()
+        || !writer.isWritable(ctx);
   }
 
   @Override
@@ -291,8 +298,12 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   @Override
-  public TurnQueue listings() {
-    return listings;
+  public LoopTurns turns() {
+    return turns;
+  }
+
+  RequestDispatcher dispatcher() {
+    return dispatcher;
   }
 
   /** Discards all further input, because the request boundaries are lost. */

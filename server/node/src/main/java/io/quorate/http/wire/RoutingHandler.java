@@ -6,7 +6,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Permission;
-import io.quorate.http.exchange.RequestKind;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
 
@@ -22,12 +21,7 @@ public final class RoutingHandler extends ChannelInboundHandlerAdapter {
     this.currentRoutes = currentRoutes;
     this.preflight = new Preflight(options.origins());
     this.preflightRoute =
-        new Routes.Match(
-            Permission.NOTHING,
-            preflight,
-            options.bodies().maxValueBytes(),
-            null,
-            RequestKind.OTHER);
+        Routes.Match.other(Permission.NOTHING, preflight, options.bodies().maxValueBytes());
   }
 
   @Override

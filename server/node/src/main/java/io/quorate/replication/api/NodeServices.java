@@ -35,6 +35,12 @@ public interface NodeServices {
    */
   <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read);
 
+  /**
+   * Completes once the node's loop has run the tasks that it has now, and has then served its
+   * sockets. Completes at once if called on that loop.
+   */
+  CompletionStage<?> awaitNextIteration();
+
   /** The cluster's ID; null until it is binding. */
   @Nullable String clusterId();
 

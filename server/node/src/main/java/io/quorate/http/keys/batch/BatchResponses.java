@@ -11,6 +11,7 @@ import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.keys.write.WriteResponder;
 import io.quorate.http.keys.write.WriteResponses;
 import io.quorate.http.text.JsonText;
@@ -44,13 +45,15 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
 
   private final List<Item> items;
   private final Store store;
+  private final TurnQueue turns;
   private int writes;
   private boolean hasResults;
   private long heapBytes;
 
-  BatchResponses(List<Change> changes, Store store) {
+  BatchResponses(List<Change> changes, Store store, TurnQueue turns) {
     this.items = new ArrayList<>(changes.size());
     this.store = store;
+    this.turns = turns;
     for (Change change : changes) {
       items.add(new Item(change.key(), kindOf(change), change.condition().matchIsWeak()));
       writes += change.writes() ? 1 : 0;
@@ -89,7 +92,7 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
                   json.writeEndArray();
                   json.writeStringField("revision", absentAt.toString());
                 });
-    return BatchResults.response(head, items, results, Revision.NONE, store);
+    return BatchResults.response(head, items, results, Revision.NONE, store, turns);
   }
 
   /**
@@ -111,7 +114,8 @@ final class BatchResponses implements WriteResponder.ResponseFormat {
               json.writeEndArray();
             });
     return hasResults
-        ? BatchResults.response(head, items, write.results(), before, store).of(write.revision())
+        ? BatchResults.response(head, items, write.results(), before, store, turns)
+            .of(write.revision())
         : WriteResponses.confirmed(write, head);
   }
 

@@ -6,8 +6,9 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.kv.Results;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.http.exchange.PacedBody;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.keys.read.IteratorBody;
+import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.keys.read.KeyResponses;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.JsonValueEncoder;
@@ -61,16 +62,22 @@ final class BatchResults implements Iterator<byte[]> {
    *
    * @param head a JSON object with the other fields
    * @param before the revision before that of the first item that writes
+   * @param turns the queue in which the pieces of a large response are encoded
    */
   static Response response(
-      byte[] head, List<BatchResponses.Item> items, Results results, Revision before, Store store) {
+      byte[] head,
+      List<BatchResponses.Item> items,
+      Results results,
+      Revision before,
+      Store store,
+      TurnQueue turns) {
     long retainedBytes = head.length + results.valueBytes();
     for (BatchResponses.Item item : items) {
       retainedBytes += ITEM_OVERHEAD_BYTES + item.key().bytes().length;
     }
     var pieces = new BatchResults(head, items, results, before, store);
     return retainedBytes > KeyResponses.MAX_UNSTREAMED_BYTES
-        ? Response.ofParts(Response.JSON, new IteratorBody(pieces, retainedBytes))
+        ? Response.ofParts(Response.JSON, new PacedBody(turns, pieces, retainedBytes))
         : Response.json(pieces.encode(Integer.MAX_VALUE));
   }
 

@@ -47,7 +47,7 @@ public final class BatchWrite implements Action {
   @Override
   public void handle(Exchange exchange) {
     if (exchange.body().length > SMALL_BODY_BYTES && !exchange.waits().admits(exchange)) {
-      // Parsing thousands of batches only to refuse them would hold up the heartbeats.
+      // A batch that only reads would be refused after it is parsed, and would waste its turn.
       exchange.refuse(WaitBudget.full());
       return;
     }
@@ -67,7 +67,8 @@ public final class BatchWrite implements Action {
       exchange.respond(AccessControl.outsidePrefix(exchange));
       return;
     }
-    var responses = new BatchResponses(changes, leader.store());
+    var responses =
+        new BatchResponses(changes, leader.store(), exchange.turns().select(exchange).queue());
     if (responses.isReadOnly() && !exchange.isWaitingWrite()) {
       countItems(exchange, changes);
       new BatchRead(exchange, leader, changes, responses).start();

@@ -68,7 +68,7 @@ final class KeyListResponse {
 
   private static Response of(Exchange exchange, KeyPage page, KeyListRequest request, Store store) {
     if (request.values()) {
-      return ValuePageEncoder.response(page, store, exchange.listings());
+      return ValuePageEncoder.response(page, store, exchange.turns().listings());
     }
     return Response.json(
         JsonText.object(

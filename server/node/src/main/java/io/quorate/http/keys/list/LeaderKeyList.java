@@ -48,7 +48,7 @@ public final class LeaderKeyList implements Action {
 
   /**
    * Passes the page to {@code use}, unless this node cannot serve it and refuses the request. This
-   * is for a write, which takes no turns: later writes of its connection would overtake it.
+   * is for a write, which has had its turn. In a second one, later writes would overtake it.
    */
   public static void read(
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {

@@ -2,6 +2,7 @@ package io.quorate.http.keys.list;
 
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
+import io.quorate.http.exchange.PacedBody;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.TurnQueue;
 import io.quorate.http.keys.read.KeyResponses;
@@ -51,8 +52,7 @@ final class ValuePageEncoder implements Iterator<byte[]> {
             .mapToLong(item -> ITEM_OVERHEAD_BYTES + item.key().bytes().length + value(item).length)
             .sum();
     return Response.ofParts(
-        Response.JSON,
-        new ListingTurns.Body(queue, new ValuePageEncoder(limited, store), retainedBytes));
+        Response.JSON, new PacedBody(queue, new ValuePageEncoder(limited, store), retainedBytes));
   }
 
   private static byte[] value(KeyPage.Item item) {
