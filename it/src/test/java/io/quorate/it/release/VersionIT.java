@@ -34,10 +34,11 @@ final class VersionIT {
     String changed = shell.output(".ci/version 98.7.6");
 
     assertThat(shell.output(".ci/version")).isEqualTo("98.7.6");
-    assertThat(
-            shell
-                .output("git grep -IFw $VERSION -- ':!*/published/*' ':!docs/site/package*.json'")
-                .lines())
+    assertThat(shell.output("git diff --numstat typescript/package-lock.json"))
+        .as("the package's own two entries change, and no library with the same number")
+        .startsWith("2\t2\t");
+    String skipped = "':!*/published/*' ':!docs/site/package*.json' ':!*/package-lock.json'";
+    assertThat(shell.output("git grep -IFw $VERSION -- " + skipped).lines())
         .as(
             "only the history of releases, and libraries with the same number, keep the old version")
         .allMatch(
