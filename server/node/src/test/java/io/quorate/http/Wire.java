@@ -23,9 +23,6 @@ public final class Wire {
   private static final int MAX_TURNS = 10_000;
   private static final long IMMEDIATE_NANOS = 1_000;
 
-  /** Work takes no time, so a slow machine defers no request. */
-  private static final LongSupplier NO_TIME = () -> 0;
-
   public final EmbeddedChannel channel;
   private final HttpChannelInitializer pipeline;
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
@@ -47,7 +44,7 @@ public final class Wire {
         new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
         options,
         credentials,
-        NO_TIME);
+        Wire::stoppedClock);
   }
 
   /**
@@ -71,12 +68,17 @@ public final class Wire {
   public static Wire withoutFastPath(Replica replica, HttpOptions options) {
     var routes =
         new CurrentRoutes.RoleRoutes(HttpServer.routes(replica, options), FastPathDecoder.none());
-    return new Wire(new CurrentRoutes(routes), options, Credentials.UNSECURED, NO_TIME);
+    return new Wire(new CurrentRoutes(routes), options, Credentials.UNSECURED, Wire::stoppedClock);
   }
 
   private Wire(HttpChannelInitializer pipeline) {
     this.pipeline = pipeline;
     channel = new EmbeddedChannel(pipeline);
+  }
+
+  /** Work takes no time, so a slow machine defers no request. */
+  private static long stoppedClock() {
+    return 0;
   }
 
   /** Opens another connection to the same server. */
