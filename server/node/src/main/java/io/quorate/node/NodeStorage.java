@@ -7,6 +7,7 @@ import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.ClusterStore;
 import io.quorate.log.Log;
+import io.quorate.log.LogSettings;
 import io.quorate.log.LogThreads;
 import io.quorate.log.SnapshotTrigger;
 import io.quorate.log.directory.DataDirectory;
@@ -163,9 +164,10 @@ record NodeStorage(
               directory, config.credentials().accounts() != null, config.unsecuredStart());
       ClusterIdentity cluster = directory.cluster();
       long earlierReadLeaseNanos = storeReadLease(directory, config.readLeaseNanos());
-      compact(directory, config.log().segmentBytes());
+      LogSettings settings = fitToDisk(config.log(), directory);
+      compact(directory, settings.segmentBytes());
       Events events = new Events();
-      Log log = new Log(directory, config.log(), System::nanoTime, events);
+      Log log = new Log(directory, settings, System::nanoTime, events);
       RecoverySummary recovered = log.replay(state.replay(config.limits()), progress);
       if (recovered.droppedBytes() > 0) {
         LOG.warn("{}: {}", directory.name(), recovered.text());
@@ -208,6 +210,18 @@ record NodeStorage(
         state,
         task -> writer.call(Executors.callable(task)),
         System::nanoTime);
+  }
+
+  private static LogSettings fitToDisk(LogSettings configured, DataDirectory directory)
+      throws IOException {
+    LogSettings fitted = configured.fittedTo(directory.storage());
+    if (fitted.segmentBytes() < configured.segmentBytes()) {
+      LOG.info(
+          "{}: disk space is short; new log files have {} bytes instead of SEGMENT_BYTES",
+          directory.name(),
+          fitted.segmentBytes());
+    }
+    return fitted;
   }
 
   private static void compact(DataDirectory directory, int segmentBytes)

@@ -70,6 +70,7 @@ public final class DiskSpace {
   synchronized void onSnapshotEnded() {
     unfinishedBytes = 0;
     deleting = false;
+    measure();
   }
 
   /** As last measured; empty if the file system reports no size. Any thread. */

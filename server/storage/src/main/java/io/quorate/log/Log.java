@@ -77,6 +77,9 @@ public final class Log implements Disk {
 
   private volatile long damagedDirectories;
 
+  /** The size of the segments when {@link #drain} last measured the free space. */
+  private long measuredLogBytes;
+
   private final AtomicLong snapshotBytesWritten = new AtomicLong();
 
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
@@ -86,10 +89,10 @@ public final class Log implements Disk {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.queue = new RecordQueue((int) Math.min(settings.segmentBytes(), settings.queueBytes()));
-    this.segments = new SegmentWriter(directory, settings, nanoTime);
+    this.plan = new SnapshotScheduler(settings.snapshotBytes());
+    this.segments = new SegmentWriter(directory, settings, nanoTime, plan::nextBytes);
     this.seal = new LogSeal(directory.storage(), directory.incarnation());
     this.commit = new GroupCommit(segments, seal, settings.fsync(), nanoTime, listener, queue);
-    this.plan = new SnapshotScheduler(settings.snapshotBytes());
     this.space =
         new DiskSpace(directory.storage(), settings, () -> segments.logBytes() + plan.bytes());
   }
@@ -140,7 +143,13 @@ public final class Log implements Disk {
    * @return nanoseconds until the next call is due, unless more is appended; 0 means at once
    */
   public long drain() {
-    return commit.drain();
+    long nextNanos = commit.drain();
+    // Under load, several segments can fill between two periodic measurements.
+    if (segments.logBytes() != measuredLogBytes) {
+      measuredLogBytes = segments.logBytes();
+      space.measure();
+    }
+    return nextNanos;
   }
 
   /**
@@ -170,8 +179,18 @@ public final class Log implements Disk {
             queue.position(),
             state,
             List.of());
-    plan.begun();
+    plan.begun(segments.segments().bytes());
     return new SnapshotTask(this, head, entries);
+  }
+
+  /** The disk space for a snapshot of the store, with a margin for headers and the last block. */
+  long snapshotFileBytes(Store store) {
+    long entryBytes = store.encodedBytes();
+    return entryBytes + SnapshotFile.chunkHeaderBytes(entryBytes) + settings.reserveBytes();
+  }
+
+  LogSettings settings() {
+    return settings;
   }
 
   long nanoTime() {

@@ -1,5 +1,9 @@
 package io.quorate.log;
 
+import io.quorate.log.recovery.Recovery;
+import io.quorate.log.storage.Storage;
+import java.io.IOException;
+
 /**
  * Settings of a log.
  *
@@ -21,6 +25,8 @@ public record LogSettings(
 
   private static final int MAX_RESERVE_BYTES = 64 << 10;
 
+  private static final int MIN_SEGMENTS_PER_DISK = 8;
+
   public LogSettings {
     if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException("segments of " + segmentBytes + " bytes are too small");
@@ -38,6 +44,22 @@ public record LogSettings(
   /** Settings in which only the capacity of the segments limits the queue. */
   public LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
     this(fsync, segmentBytes, snapshotBytes, Long.MAX_VALUE);
+  }
+
+  /**
+   * These settings, with smaller segments if the directory's disk has space for only a few. The
+   * active and the spare segment are never freed, so they must leave space for the snapshots.
+   */
+  public LogSettings fittedTo(Storage storage) throws IOException {
+    long shareBytes =
+        storage.usableBytes() / MIN_SEGMENTS_PER_DISK
+            + Recovery.fileBytes(storage) / MIN_SEGMENTS_PER_DISK;
+    if (shareBytes >= segmentBytes) {
+      return this;
+    }
+    long minBytes = Math.max(MIN_SEGMENT_BYTES, 2 * appendBytes);
+    int fittedBytes = (int) Math.max(minBytes, Long.highestOneBit(shareBytes));
+    return new LogSettings(fsync, fittedBytes, snapshotBytes, queueBytes, appendBytes);
   }
 
   /** Space reserved for records other than mutations, which may always be appended. */

@@ -112,7 +112,7 @@ public final class LogThreads implements AutoCloseable {
       return false;
     }
     SnapshotTask task = log.beginSnapshot(head, store);
-    task.limitLog(store.sizeBytes());
+    task.limitLog(store.sizeBytes(), log.snapshotFileBytes(store));
     task.hurryWhen(() -> closing);
     Thread thread = new Thread(() -> write(task), "snapshot");
     snapshot = thread;

@@ -3,6 +3,7 @@ package io.quorate.log;
 import io.quorate.core.data.Invariants;
 import io.quorate.log.directory.DataDirectory;
 import io.quorate.log.record.RecordFormat;
+import io.quorate.log.recovery.Recovery;
 import io.quorate.log.recovery.TailRepair;
 import io.quorate.log.segment.ActiveSegment;
 import io.quorate.log.segment.GroupFormat;
@@ -12,12 +13,14 @@ import io.quorate.log.segment.SealedSegments;
 import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.segment.SegmentReader;
 import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,7 @@ final class SegmentWriter {
    */
   record Capacity(long written, long bytes, boolean full) {}
 
+  private final Storage storage;
   private final int segmentBytes;
   private final LongSupplier nanoTime;
   private final SealedSegments segments;
@@ -74,18 +78,28 @@ final class SegmentWriter {
 
   private final DiskFullBackoff backoff;
 
-  SegmentWriter(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
+  /**
+   * @param nextSnapshotBytes the disk space to keep free for the next snapshot, by log position
+   */
+  SegmentWriter(
+      DataDirectory directory,
+      LogSettings settings,
+      LongSupplier nanoTime,
+      LongUnaryOperator nextSnapshotBytes) {
+    this.storage = directory.storage();
     this.segmentBytes = settings.segmentBytes();
     this.nanoTime = nanoTime;
     this.incarnation = directory.incarnation();
     this.backoff = new DiskFullBackoff(nanoTime);
-    this.segments = new SealedSegments(directory.storage());
-    this.spare = new PreallocatedSegment(directory.storage());
+    this.segments = new SealedSegments(storage);
+    this.spare =
+        new PreallocatedSegment(
+            storage, () -> segments.bytes() > 0 ? nextSnapshotBytes.applyAsLong(written) : 0);
     this.pace = new PreallocationPace(segmentBytes, settings.appendSpaceBytes());
     this.groups = new GroupFormat(incarnation);
     int maxGroupBytes = GroupFormat.HEADER_BYTES + Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
     boolean fsyncsEachWrite = settings.fsync().kind() == Fsync.Kind.ALWAYS;
-    this.output = new GroupWriter(directory.storage(), fsyncsEachWrite, maxGroupBytes);
+    this.output = new GroupWriter(storage, fsyncsEachWrite, maxGroupBytes);
   }
 
   /**
@@ -102,10 +116,19 @@ final class SegmentWriter {
       throw new NoSpaceException(
           "not enough free space for a segment of " + segmentBytes + " bytes");
     }
-    if (segment().freeBytes() < segmentBytes / 2) {
+    if (segment().freeBytes() < segmentBytes / 2 && !mayCrowdOutSnapshot()) {
       spare.finish(segment().number() + 1, segmentBytes, nanoTime.getAsLong());
     }
     publishCapacity();
+  }
+
+  /**
+   * Whether the spare segment fits, but may take the space of a snapshot. The segment is then left
+   * to the log's thread, which starts once the size of the store is known.
+   */
+  private boolean mayCrowdOutSnapshot() throws IOException {
+    long remainingBytes = storage.usableBytes() - segmentBytes;
+    return remainingBytes >= 0 && remainingBytes < Recovery.fileBytes(storage);
   }
 
   /** Writes groups of the records until they have reached the limit, or the disk is full. */

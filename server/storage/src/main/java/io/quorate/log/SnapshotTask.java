@@ -90,9 +90,11 @@ public final class SnapshotTask {
    * Keeps the log within its limit, and out of the disk space that this snapshot needs. Otherwise
    * the log would grow for as long as the snapshot is slow or is cut short by restarts, and on a
    * full disk no snapshot can replace it. Call it before any step.
+   *
+   * @param fileBytes the expected size of the snapshot
    */
-  void limitLog(long storeBytes) {
-    expectedBytes = storeBytes;
+  void limitLog(long storeBytes, long fileBytes) {
+    expectedBytes = fileBytes;
     reserveRemainingSpace();
     long dataBytes = Math.max(storeBytes, log.segments().segmentBytes());
     long limitPosition = log.scheduler().limitPosition(dataBytes);

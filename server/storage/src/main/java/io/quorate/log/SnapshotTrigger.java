@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
  *
  * <p>A snapshot on disk cannot describe a transfer from another node that is under way. So it
  * begins between two transfers, or between two attempts of one. An attempt that lets the log
- * outgrow its limit is given up for that purpose.
+ * outgrow its limit, or fill the disk, is given up for that purpose.
  */
 public final class SnapshotTrigger {
 
@@ -23,12 +23,14 @@ public final class SnapshotTrigger {
   private final NodeState state;
   private final BiConsumer<StateHead, Store> begin;
   private final StoreGrowth growth;
+  private final SpaceShortage shortage;
 
   private SnapshotTrigger(
       Log log, NodeState state, BiConsumer<StateHead, Store> begin, long loadBytesPerSecond) {
     this.log = log;
     this.state = state;
     this.begin = begin;
+    this.shortage = new SpaceShortage(log, state);
     this.growth =
         new StoreGrowth(
             loadBytesPerSecond, state.store().encodedBytes(), log.position(), log.nanoTime());
@@ -48,18 +50,22 @@ public final class SnapshotTrigger {
       Log log, NodeState state, BiConsumer<StateHead, Store> begin, long loadBytesPerSecond) {
     var trigger = new SnapshotTrigger(log, state, begin, loadBytesPerSecond);
     state.incoming().setBeginListener(trigger::beforeTransfer);
+    trigger.shortage.reserveSpace();
     return trigger;
   }
 
   /** Begins a snapshot if one is due. Call it periodically. */
   public void tick() {
     growth.tick(log.position(), log.nanoTime());
-    if (!log.snapshotDue(uncountedBytes()) && !isDueInTurn()) {
+    shortage.reserveSpace();
+    boolean dueForSpace = shortage.isSnapshotDue();
+    if (!dueForSpace && !log.snapshotDue(uncountedBytes()) && !isDueInTurn()) {
       return;
     }
     if (!state.incoming().isInProgress()) {
       beginSnapshot();
-    } else if (log.position() > log.scheduler().limitPosition(dataBytes())) {
+    } else if (log.position() > log.scheduler().limitPosition(dataBytes())
+        || (dueForSpace && shortage.stallsTransfer())) {
       state.incoming().startOver();
     }
   }
@@ -91,7 +97,7 @@ public final class SnapshotTrigger {
             && !log.isLost()
             && log.scheduler().isDueAfterInterruption(log.position(), dataBytes(), log.nanoTime());
     // A postponed snapshot would leave the transfer too little of the log's limit.
-    if (dueEarly || log.snapshotDue(/* uncountedBytes= */ 0)) {
+    if (dueEarly || shortage.isSnapshotDue() || log.snapshotDue(/* uncountedBytes= */ 0)) {
       beginSnapshot();
     }
   }

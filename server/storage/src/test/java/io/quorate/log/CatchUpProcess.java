@@ -20,20 +20,23 @@ final class CatchUpProcess implements Log.Listener {
 
   /** Which rules the process follows. */
   enum Release {
-    /** Release 1.3 compacts nothing, and begins no snapshot during a transfer. */
+    /**
+     * Release 1.3 compacts nothing, and begins no snapshot during a transfer or for lack of space.
+     */
     EARLIER,
     CURRENT
   }
 
   final NodeState state;
   final Log log;
+  int snapshotsBegun;
   private final LogTally tally;
   private final @Nullable SnapshotTrigger trigger;
   private @Nullable SnapshotTask task;
 
   CatchUpProcess(
       MemoryStorage storage,
-      LogSettings settings,
+      LogSettings configured,
       long stagedBytes,
       Release release,
       LongSupplier nanoTime,
@@ -41,6 +44,7 @@ final class CatchUpProcess implements Log.Listener {
       throws RefusedException, CorruptionException, IOException {
     this.tally = tally;
     DataDirectory directory = DataDirectory.open(storage, 1, 1);
+    LogSettings settings = release == Release.CURRENT ? configured.fittedTo(storage) : configured;
     if (release == Release.CURRENT
         && LogCompaction.run(storage, 1, LogSeal.read(storage, 1), settings.segmentBytes()) > 0) {
       tally.count("compacted");
@@ -59,7 +63,8 @@ final class CatchUpProcess implements Log.Listener {
 
   private void begin(StateHead head, Store store) {
     SnapshotTask begun = log.beginSnapshot(head, store);
-    begun.limitLog(store.sizeBytes());
+    begun.limitLog(store.sizeBytes(), log.snapshotFileBytes(store));
+    snapshotsBegun++;
     task = begun;
     if (!head.intact()) {
       tally.count("snapshots of an incomplete state");

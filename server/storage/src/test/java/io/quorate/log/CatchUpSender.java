@@ -88,6 +88,10 @@ final class CatchUpSender {
     appends.clear();
   }
 
+  boolean hasAppends() {
+    return !appends.isEmpty();
+  }
+
   /** Delivers the oldest append, and returns it if the node has accepted it. */
   @Nullable Mutation append(NodeState node) {
     Mutation write = appends.peek();

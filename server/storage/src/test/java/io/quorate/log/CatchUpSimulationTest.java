@@ -1,12 +1,9 @@
 package io.quorate.log;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorate.log.LogInvariantViolation.Invariant;
 import io.quorate.mutant.Mutant;
 import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,28 +15,10 @@ final class CatchUpSimulationTest {
 
   @Test
   void promisesHoldInEverySeed() {
-    Long only = Long.getLong("quorate.logSeed");
-    long last = only == null ? Long.getLong("quorate.logSeeds", SEEDS) : only;
-    LogTally tally = new LogTally();
-    List<String> failures = new ArrayList<>();
-    for (long seed = only == null ? 1 : only; seed <= last; seed++) {
-      try {
-        new CatchUpSimulation(seed, tally).run();
-      } catch (IOException | RuntimeException | AssertionError failure) {
-        if (only != null) {
-          failure.printStackTrace();
-        }
-        failures.add("seed " + seed + ": " + failure);
-      }
-    }
-    System.out.println(tally);
-    assertThat(failures).isEmpty();
-    if (only == null) {
-      for (String event :
-          List.of("compacted", "died while compacting", "snapshots of an incomplete state")) {
-        assertThat(tally.of(event)).as(event).isPositive();
-      }
-    }
+    LogSeeds.assertAllHold(
+        SEEDS,
+        (seed, tally) -> new CatchUpSimulation(seed, tally).run(),
+        List.of("compacted", "died while compacting", "snapshots of an incomplete state"));
   }
 
   @Test

@@ -45,6 +45,10 @@ final class LogInvariantViolation extends AssertionError {
     TRANSFER_IS_COMPLETE,
     /** A node that is left alone catches up, even if earlier attempts have filled its disk. */
     CATCHES_UP,
+    /** A disk stays full only if no snapshot fits, and never through the node's own log. */
+    LOG_IS_FREED,
+    /** A shortage of space begins no snapshot that frees nothing or does not fit. */
+    NO_FUTILE_SNAPSHOTS,
     /** A start leaves the log with a clean end. */
     TAIL_IS_CUT,
     /** {@code verify} changes nothing and finds what a start finds. */

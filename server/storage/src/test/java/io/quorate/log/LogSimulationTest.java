@@ -24,41 +24,23 @@ final class LogSimulationTest {
 
   @Test
   void promisesHoldInEverySeed() {
-    Long only = Long.getLong("quorate.logSeed");
-    long seeds = Long.getLong("quorate.logSeeds", SEEDS);
-    LogTally tally = new LogTally();
-    List<String> failures = new ArrayList<>();
-    for (long seed = only == null ? 1 : only; seed <= (only == null ? seeds : only); seed++) {
-      try {
-        new LogSimulation(seed, tally).run();
-      } catch (IOException | RuntimeException | AssertionError failure) {
-        if (only != null) {
-          failure.printStackTrace();
-        }
-        failures.add("seed " + seed + ": " + failure);
-      }
-    }
-    System.out.println(tally);
-    assertThat(failures).isEmpty();
-    if (only == null) {
-      for (String event :
-          List.of(
-              "torn end cut",
-              "refused",
-              "damaged last write detected",
-              "rot survived",
-              "snapshots done",
-              "snapshots aborted",
-              "refused for lack of space",
-              "found the log busy",
-              "repaired once space was free",
-              "machine died at an operation",
-              "wrote with direct I/O",
-              "killed",
-              "closed")) {
-        assertThat(tally.of(event)).as(event).isPositive();
-      }
-    }
+    LogSeeds.assertAllHold(
+        SEEDS,
+        (seed, tally) -> new LogSimulation(seed, tally).run(),
+        List.of(
+            "torn end cut",
+            "refused",
+            "damaged last write detected",
+            "rot survived",
+            "snapshots done",
+            "snapshots aborted",
+            "refused for lack of space",
+            "found the log busy",
+            "repaired once space was free",
+            "machine died at an operation",
+            "wrote with direct I/O",
+            "killed",
+            "closed"));
   }
 
   /** A machine crashes while its disk is too full for an fsync: with always, and with interval. */

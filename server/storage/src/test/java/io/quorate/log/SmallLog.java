@@ -55,7 +55,7 @@ final class SmallLog {
     SnapshotTask task =
         log.beginSnapshot(
             new StateModel().stateHead(), Collections.nCopies(ENTRIES, ENTRY).iterator());
-    task.limitLog(STORE_BYTES);
+    task.limitLog(STORE_BYTES, STORE_BYTES);
     return task;
   }
 

@@ -85,6 +85,63 @@ final class SnapshotTriggerTest {
   }
 
   @Test
+  void diskBelowTheIntervalNeverCountsAsFull() {
+    storage.setCapacityBytes(INTERVAL_MIB * MIB / 2);
+
+    for (int i = 0; i < INTERVAL_MIB * WRITES_PER_MIB; i++) {
+      node.state.apply(new Mutation(Key.of("key" + i % 20), VALUE, 1, ++version));
+      pass(FAST_MILLIS_PER_WRITE);
+      assertThat(node.log.isFull()).as("after version %d", version).isFalse();
+    }
+  }
+
+  @Test
+  void deletesThatMakeTheSnapshotFitFreeAFullDisk() {
+    write(1, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
+    fillDiskAndOverwrite();
+    assertThat(snapshotVersion()).isZero();
+
+    deleteKeysAndWait();
+
+    assertThat(node.log.isFull()).isFalse();
+  }
+
+  @Test
+  void deletesFreeTheLastSnapshotOfAFullDisk() throws Exception {
+    write(1, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
+    fillDiskAndOverwrite();
+    pass(2_000);
+    storage.setCapacityBytes(Long.MAX_VALUE);
+    node.log.beginSnapshot(node.state.head(), node.state.store()).complete();
+    storage.setCapacityBytes(storage.usedBytes() + SEGMENT_BYTES / 2);
+    pass(2_000);
+    assertThat(node.log.isFull()).isTrue();
+    assertThat(node.log.counts().logBytes()).isEqualTo(SEGMENT_BYTES);
+
+    deleteKeysAndWait();
+
+    assertThat(node.log.isFull()).isFalse();
+  }
+
+  /** Leaves less than a segment free, and writes until the log needs one. */
+  private void fillDiskAndOverwrite() {
+    storage.setCapacityBytes(storage.usedBytes() + SEGMENT_BYTES / 2);
+    while (!node.log.isFull()) {
+      node.state.apply(new Mutation(Key.of("key1"), VALUE, 1, ++version));
+      pass(FAST_MILLIS_PER_WRITE);
+    }
+  }
+
+  private void deleteKeysAndWait() {
+    for (int key = 1; key <= WRITES_PER_MIB; key++) {
+      node.state.apply(new Mutation(Key.of("key" + key), null, 1, ++version));
+    }
+    for (int tick = 0; tick < 20; tick++) {
+      pass(100);
+    }
+  }
+
+  @Test
   void overwritesCountDuringTheLoad() {
     write(2 * INTERVAL_MIB, FAST_MILLIS_PER_WRITE, LongUnaryOperator.identity());
     write(INTERVAL_MIB - 1, FAST_MILLIS_PER_WRITE, each -> each % 100 + 1);

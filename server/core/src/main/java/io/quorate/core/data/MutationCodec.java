@@ -1,6 +1,7 @@
 package io.quorate.core.data;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes a mutation, for the backlog and for replication. Big-endian.
@@ -50,9 +51,12 @@ public final class MutationCodec {
 
   /** The encoded size of the mutation. */
   public static int sizeBytes(Mutation mutation) {
-    byte[] value = mutation.value();
-    int bytes = HEADER_BYTES + mutation.key().bytes().length + (value == null ? 0 : value.length);
-    Attributes attributes = mutation.attributes();
+    return sizeBytes(mutation.key(), mutation.value(), mutation.attributes());
+  }
+
+  /** The encoded size of a mutation with these parts. */
+  public static int sizeBytes(Key key, byte @Nullable [] value, Attributes attributes) {
+    int bytes = HEADER_BYTES + key.bytes().length + (value == null ? 0 : value.length);
     return attributes.isNone() ? bytes : bytes + Short.BYTES + AttributeCodec.sizeBytes(attributes);
   }
 

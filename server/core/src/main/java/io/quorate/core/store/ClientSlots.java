@@ -238,6 +238,11 @@ public final class ClientSlots {
     return size;
   }
 
+  /** Approximate memory of the slots alone. */
+  long sizeBytes() {
+    return (long) (size + extraSlots) * SLOT_BYTES;
+  }
+
   /** The heap of the slots, and of two {@linkplain #copy copies} for snapshots. */
   long heapBytes() {
     return heapBytes(size + extraSlots);

@@ -4,6 +4,7 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Invariants;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.RequestId;
 import java.util.Comparator;
@@ -47,6 +48,9 @@ public final class Receipts {
 
   /** Approximate memory of all receipts. Written by the owner. */
   private volatile long sizeBytes;
+
+  /** The size of all receipts in a snapshot. */
+  private long encodedBytes;
 
   /** Invariant: the same receipts as in {@link #byId}. */
   private final TreeMap<Position, Mutation> oldestFirst = new TreeMap<>(Position.ORDER);
@@ -117,6 +121,7 @@ public final class Receipts {
   private void count(Mutation kept, int change) {
     Receipt receipt = Objects.requireNonNull(kept.attributes().receipt());
     sizeBytes += change * sizeBytes(receipt.id(), kept.key(), receipt.itemBytes());
+    encodedBytes += (long) change * MutationCodec.sizeBytes(kept);
     Invariants.check(!byId.isEmpty() || sizeBytes == 0, "without receipts, none is counted");
   }
 
@@ -132,6 +137,10 @@ public final class Receipts {
   /** Approximate memory of all receipts. Any thread may read it. */
   public long sizeBytes() {
     return sizeBytes;
+  }
+
+  long encodedBytes() {
+    return encodedBytes;
   }
 
   /** Forgets all receipts except those with these ids. */

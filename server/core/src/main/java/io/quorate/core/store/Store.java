@@ -112,6 +112,9 @@ public final class Store {
   /** Approximate memory of all entries. Written by the owner. */
   private volatile long sizeBytes;
 
+  /** The size of all entries in a snapshot. Only the owner uses it. */
+  private long encodedBytes;
+
   /**
    * How far the cluster time, by which values expire, is ahead of the machine's wall clock. Written
    * by the owner.
@@ -227,9 +230,12 @@ public final class Store {
     return sizeBytes + receipts.sizeBytes();
   }
 
-  /** Approximate size of the entries in a snapshot. Less than {@link #sizeBytes()}. */
+  /**
+   * The size of the entries and receipts in a snapshot. A client slot counts with its larger size
+   * in memory. Only the owner may call this method.
+   */
   public long encodedBytes() {
-    return contentBytes() + MutationCodec.HEADER_BYTES * (keys + tombstones);
+    return encodedBytes + receipts.encodedBytes() + clientSlots.sizeBytes();
   }
 
   /** The size of the entries without their fixed overhead. */
@@ -782,6 +788,7 @@ public final class Store {
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void count(Key key, Entry entry, int change) {
     sizeBytes += change * sizeBytes(key, entry);
+    encodedBytes += (long) change * MutationCodec.sizeBytes(key, entry.value(), entry.attributes());
     if (entry.isTombstone()) {
       tombstones += change;
       tombstoneBytes += change * sizeBytes(key, entry);

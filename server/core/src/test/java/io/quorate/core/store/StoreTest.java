@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.MutationCodec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -95,7 +96,7 @@ final class StoreTest {
   }
 
   @Test
-  void keyAndTombstoneCountsAreRightForAnyOrderOfWrites() {
+  void countsAndEncodedSizeAreRightForAnyOrderOfWrites() {
     for (long seed = 1; seed <= 100; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Store counted = new Store(HeapRegions.NONE);
@@ -112,6 +113,9 @@ final class StoreTest {
         long deletes = model.values().stream().filter(Mutation::isDelete).count();
         assertThat(counted.tombstones()).as("seed %s", seed).isEqualTo(deletes);
         assertThat(counted.keys()).as("seed %s", seed).isEqualTo(model.size() - deletes);
+        assertThat(counted.encodedBytes())
+            .as("seed %s", seed)
+            .isEqualTo(model.values().stream().mapToLong(MutationCodec::sizeBytes).sum());
       }
       for (Mutation newest : model.values()) {
         Entry held = counted.newest(newest.key());

@@ -111,11 +111,11 @@ public enum Variable {
       "always",
       "always, never, or interval: with a time from 1ms to 60s, such as interval:50ms",
       "when the log is fsynced; always: before a write is acknowledged"),
-  SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file"),
+  SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file; smaller on a disk with space for fewer than eight"),
   SNAPSHOT_BYTES(
       "268435456",
       "4096 to 1099511627776",
-      "log size after which a snapshot replaces the log; if the last snapshot is larger, its size is used instead; under load, the growth of the store is added"),
+      "log size after which a snapshot replaces the log; if the last snapshot is larger, its size is used instead; under load, the growth of the store is added; a snapshot comes earlier if disk space is short"),
   MAX_STORE_BYTES(
       "half of the heap, less if MAX_VALUE_BYTES is large",
       "1024 to 1099511627776",

@@ -8,7 +8,6 @@ import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.segment.SegmentReader;
 import io.quorate.log.segment.SparseSegmentWriter;
 import io.quorate.log.snapshot.SnapshotFile;
-import io.quorate.log.snapshot.Snapshots;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.NoSpaceException;
 import io.quorate.log.storage.Storage;
@@ -62,7 +61,7 @@ public final class LogCompaction {
   public static long run(Storage storage, long incarnation, long sealed, int segmentBytes)
       throws CorruptionException, IOException {
     long spaceForSnapshot = storage.usableBytes() - 2L * segmentBytes;
-    if (spaceForSnapshot >= dataBytes(storage)) {
+    if (spaceForSnapshot >= Recovery.fileBytes(storage)) {
       return 0;
     }
     var attempts = new InstallAttempts();
@@ -73,18 +72,6 @@ public final class LogCompaction {
     }
     long from = snapshot == null ? 0 : snapshot.head().position();
     return new LogCompaction(storage, incarnation, attempts, from).compact(found);
-  }
-
-  private static long dataBytes(Storage storage) throws IOException {
-    long bytes = 0;
-    for (String name : storage.list()) {
-      if (SegmentFormat.isName(name) || Snapshots.isName(name)) {
-        try (StorageFile file = storage.openToRead(name)) {
-          bytes += file.sizeBytes();
-        }
-      }
-    }
-    return bytes;
   }
 
   private long compact(Recovery.Result found) throws IOException {

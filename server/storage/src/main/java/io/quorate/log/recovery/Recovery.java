@@ -88,6 +88,19 @@ public final class Recovery {
     this.groups = new GroupFormat(incarnation);
   }
 
+  /** The size of all segments and snapshots in a directory. */
+  public static long fileBytes(Storage storage) throws IOException {
+    long bytes = 0;
+    for (String name : storage.list()) {
+      if (SegmentFormat.isName(name) || Snapshots.isName(name)) {
+        try (StorageFile file = storage.openToRead(name)) {
+          bytes += file.sizeBytes();
+        }
+      }
+    }
+    return bytes;
+  }
+
   /**
    * Replays the snapshot and the log.
    *

@@ -7,6 +7,7 @@ import io.quorate.log.storage.StorageFile;
 import io.quorate.log.storage.Zeros;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class PreallocatedSegment {
 
   private static final long RETRY_NANOS = 1_000_000_000;
+
+  /** A snapshot's space allows for a store that grows by a quarter. */
+  private static final int GROWTH_DIVISOR = 4;
 
   private final Storage storage;
   private @Nullable StorageFile file;
@@ -37,8 +41,15 @@ public final class PreallocatedSegment {
   /** Free space that a new segment must not take. */
   private volatile long reservedBytes;
 
-  public PreallocatedSegment(Storage storage) {
+  private final LongSupplier nextSnapshotBytes;
+
+  /**
+   * @param nextSnapshotBytes the space for a snapshot that would free segments, or 0. A new segment
+   *     leaves that space free, unless the snapshot does not fit anyway
+   */
+  public PreallocatedSegment(Storage storage, LongSupplier nextSnapshotBytes) {
     this.storage = storage;
+    this.nextSnapshotBytes = nextSnapshotBytes;
   }
 
   /** From now on, the disk counts as full if a new segment would leave less than this free. */
@@ -95,8 +106,9 @@ public final class PreallocatedSegment {
     }
     try {
       StorageFile target = file == null ? begin(next, wantedBytes) : file;
-      if (reservedBytes > 0) {
-        requireSpace(sizeBytes - filledBytes); // the segment may have begun before the snapshot
+      if (reservedBytes > 0 || nextSnapshotBytes.getAsLong() > 0) {
+        // The segment may have begun before the snapshot needed the space.
+        requireSpace(sizeBytes - filledBytes, sizeBytes);
       }
       long to = Math.min(sizeBytes, filledBytes + maxBytes);
       Zeros.write(target, filledBytes, to);
@@ -169,14 +181,26 @@ public final class PreallocatedSegment {
     }
   }
 
-  private void requireSpace(long bytes) throws IOException {
-    if (reservedBytes + bytes > storage.usableBytes()) {
+  /**
+   * The free space that a snapshot of this size needs. The store can grow before the snapshot has
+   * read it, by at most the capacity of the active and the spare segment.
+   */
+  public static long withGrowth(long snapshotBytes, long segmentBytes) {
+    return snapshotBytes + Math.min(snapshotBytes / GROWTH_DIVISOR, 2 * segmentBytes);
+  }
+
+  private void requireSpace(long bytes, long segmentBytes) throws IOException {
+    long usableBytes = storage.usableBytes();
+    long runningBytes = reservedBytes;
+    long bothBytes = runningBytes + nextSnapshotBytes.getAsLong();
+    long snapshotBytes = bothBytes - filledBytes() <= usableBytes ? bothBytes : runningBytes;
+    if (withGrowth(snapshotBytes, segmentBytes) + bytes > usableBytes) {
       throw new NoSpaceException("not enough free space for a segment in " + storage.name());
     }
   }
 
   private StorageFile begin(long next, long wantedBytes) throws IOException {
-    requireSpace((copiesOnWrite ? 2 : 1) * wantedBytes);
+    requireSpace((copiesOnWrite ? 2 : 1) * wantedBytes, wantedBytes);
     StorageFile segment = storage.create(SegmentFormat.name(next));
     file = segment;
     number = next;

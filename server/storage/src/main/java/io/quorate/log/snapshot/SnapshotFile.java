@@ -69,6 +69,11 @@ public final class SnapshotFile {
 
   private SnapshotFile() {}
 
+  /** The size of the chunks' headers, for so many bytes of entries. */
+  public static long chunkHeaderBytes(long entryBytes) {
+    return (entryBytes / CHUNK_BYTES + 1) * CHUNK_HEADER_BYTES;
+  }
+
   /**
    * The beginning of the file.
    *

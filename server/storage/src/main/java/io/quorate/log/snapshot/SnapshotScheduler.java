@@ -25,6 +25,15 @@ public final class SnapshotScheduler {
   private long bytes;
   private long version;
 
+  /** The disk space to keep free for the next snapshot. */
+  private long nextBytes;
+
+  /** No space is kept free until the log has grown by more than this since the last snapshot. */
+  private long unreservedLogBytes;
+
+  /** The size of the files that the snapshot in progress replaces. */
+  private long replacedBytes;
+
   public SnapshotScheduler(long snapshotBytes) {
     this.snapshotBytes = snapshotBytes;
   }
@@ -68,7 +77,8 @@ public final class SnapshotScheduler {
     return mayBegin(nowNanos) && logPosition - position > Math.min(snapshotBytes, dataBytes);
   }
 
-  private boolean mayBegin(long nowNanos) {
+  /** Whether no snapshot is in progress, and none was aborted a moment ago. */
+  public synchronized boolean mayBegin(long nowNanos) {
     return !inProgress && !(aborted && nowNanos - retryAtNanos < 0);
   }
 
@@ -88,16 +98,37 @@ public final class SnapshotScheduler {
     return limitPosition(0) - position - intervalBytes();
   }
 
+  /** Reserves disk space for the next snapshot, once the log has grown by more than logBytes. */
+  public synchronized void expectNext(long fileBytes, long logBytes) {
+    nextBytes = fileBytes;
+    unreservedLogBytes = logBytes;
+  }
+
+  /**
+   * The disk space to keep free for the next snapshot. One that is in progress has its own
+   * reservation, and leaves the space of the files that it replaces to the next.
+   */
+  public synchronized long nextBytes(long logPosition) {
+    if (logPosition - position <= unreservedLogBytes) {
+      return 0;
+    }
+    return inProgress ? Math.max(0, nextBytes - replacedBytes) : nextBytes;
+  }
+
   /** Whether the last snapshot that has ended was aborted. */
   public synchronized boolean wasAborted() {
     return aborted;
   }
 
-  public synchronized void begun() {
+  /**
+   * @param sealedBytes the size of the segments that the snapshot replaces
+   */
+  public synchronized void begun(long sealedBytes) {
     if (inProgress) {
       throw new IllegalStateException("a snapshot is already in progress");
     }
     inProgress = true;
+    replacedBytes = bytes + sealedBytes;
   }
 
   public synchronized void completed(SnapshotFile.Summary newest) {
@@ -112,6 +143,10 @@ public final class SnapshotScheduler {
     inProgress = false;
     aborted = true;
     retryAtNanos = nowNanos + RETRY_NANOS;
+  }
+
+  public synchronized long position() {
+    return position;
   }
 
   public synchronized long version() {
