@@ -352,6 +352,11 @@ final class SegmentWriter {
     spare.leaveFree(bytes);
   }
 
+  /** See {@link PreallocatedSegment#onSpaceFreed}. Any thread. */
+  void onSpaceFreed() {
+    spare.onSpaceFreed(nanoTime.getAsLong());
+  }
+
   int segmentBytes() {
     return segmentBytes;
   }

@@ -232,6 +232,8 @@ public final class SnapshotTask {
     log.segments().segments().dropBefore(head.position(), this::isDeletionUrgent);
     log.segments().endPause();
     log.space().onSnapshotEnded();
+    log.segments().onSpaceFreed();
+    log.queue().wake();
     return Phase.DONE;
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The spare segment, which is allocated ahead of time so that the log can roll over at once and
- * refuse writes before the file system is full. One thread, except for {@link #leaveFree}.
+ * refuse writes before the file system is full. One thread, except for {@link #leaveFree} and {@link #onSpaceFreed}.
  */
 public final class PreallocatedSegment {
 
@@ -33,7 +33,7 @@ public final class PreallocatedSegment {
 
   private boolean ready;
   private boolean full;
-  private long retryAtNanos;
+  private volatile long retryAtNanos;
 
   /** Whether overwriting an existing segment allocates new disk space. */
   private boolean copiesOnWrite;
@@ -55,6 +55,11 @@ public final class PreallocatedSegment {
   /** From now on, the disk counts as full if a new segment would leave less than this free. */
   public void leaveFree(long bytes) {
     reservedBytes = bytes;
+  }
+
+  /** Makes the next attempt on a full disk due at once. */
+  public void onSpaceFreed(long nowNanos) {
+    retryAtNanos = nowNanos;
   }
 
   /** The zeros written for this segment and all before it. Any thread. */
