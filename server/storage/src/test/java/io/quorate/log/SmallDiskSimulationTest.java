@@ -51,18 +51,6 @@ final class SmallDiskSimulationTest {
             "if (logPosition - position <= unreservedLogBytes) {",
             "if (!inProgress) {"),
         Mutant.of(
-            "small disk: the writes during a snapshot take the space of the next one",
-            Invariant.LOG_IS_FREED,
-            "SnapshotScheduler.java",
-            "Math.max(0, nextBytes - replacedBytes)",
-            "0"),
-        Mutant.of(
-            "small disk: a snapshot's space does not allow for a growing store",
-            Invariant.LOG_IS_FREED,
-            "PreallocatedSegment.java",
-            "snapshotBytes / GROWTH_DIVISOR",
-            "0"),
-        Mutant.of(
             "small disk: a start takes the space of the next snapshot",
             Invariant.LOG_IS_FREED,
             "SegmentWriter.java",

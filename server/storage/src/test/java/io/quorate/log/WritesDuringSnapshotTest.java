@@ -66,6 +66,29 @@ final class WritesDuringSnapshotTest {
   }
 
   @Test
+  void writesDuringASnapshotLeaveSpaceForTheNextOne() throws Exception {
+    SmallLog node = new SmallLog();
+    node.log.scheduler().expectNext(STORE_BYTES, 0);
+    node.setFreeBytes(2 * STORE_BYTES + 4 * SEGMENT_BYTES);
+
+    assertThat(node.finish(node.beginSnapshot(), () -> node.writeUpTo(STORE_BYTES))).isTrue();
+
+    assertThat(node.log.space().freeBytes().orElseThrow()).isGreaterThan(STORE_BYTES);
+  }
+
+  @Test
+  void segmentsLeaveSpaceForTheSnapshotOfAGrowingStore() throws Exception {
+    SmallLog node = new SmallLog();
+    node.log.scheduler().expectNext(STORE_BYTES, 0);
+    node.setFreeBytes(2 * STORE_BYTES);
+
+    node.writeUpTo(2 * STORE_BYTES);
+
+    assertThat(node.log.space().freeBytes().orElseThrow())
+        .isGreaterThanOrEqualTo(STORE_BYTES + 2 * SEGMENT_BYTES);
+  }
+
+  @Test
   void logAtItsLimitOffersNoBytesUntilTheSnapshotEnds() throws Exception {
     SmallLog node = new SmallLog();
     SnapshotTask task = node.beginSnapshot();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The spare segment, which is allocated ahead of time so that the log can roll over at once and
- * refuse writes before the file system is full. One thread, except for {@link #leaveFree} and {@link #onSpaceFreed}.
+ * refuse writes before the file system is full. One thread, except for {@link #leaveFree} and
+ * {@link #onSpaceFreed}.
  */
 public final class PreallocatedSegment {
 
