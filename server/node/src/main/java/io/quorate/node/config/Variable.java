@@ -111,7 +111,10 @@ public enum Variable {
       "always",
       "always, never, or interval: with a time from 1ms to 60s, such as interval:50ms",
       "when the log is fsynced; always: before a write is acknowledged"),
-  SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file; smaller on a disk with space for fewer than eight"),
+  SEGMENT_BYTES(
+      "67108864",
+      "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824",
+      "size of a log file; smaller on a disk with space for fewer than eight"),
   SNAPSHOT_BYTES(
       "268435456",
       "4096 to 1099511627776",
