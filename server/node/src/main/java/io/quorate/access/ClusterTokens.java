@@ -56,8 +56,14 @@ record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
   /**
    * Those tokens that an invalid file still has, outside a comment. If none is left, the node
    * accepts none. It keeps its header then, because a node without one needs no token from others.
+   *
+   * <p>A missing or empty file revokes nothing. No cluster works without a token, so that is an
+   * accident, which must not cut the nodes off from each other.
    */
   ClusterTokens retain(String text) {
+    if (text.isBlank()) {
+      return this;
+    }
     List<String> words =
         text.lines().map(Comments::strip).flatMap(NO_TOKEN::splitAsStream).distinct().toList();
     List<String> tokens = words.stream().filter(word -> accepted.contains(hash(word))).toList();

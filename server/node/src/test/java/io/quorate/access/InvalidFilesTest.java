@@ -156,8 +156,16 @@ final class InvalidFilesTest {
   }
 
   @Test
+  void missingFileOfClusterTokensCutsOffNoNode() throws Exception {
+    Files.delete(tokens);
+    settle();
+
+    assertThat(login(FIRST)).isEqualTo(Login.NODE);
+  }
+
+  @Test
   void nodeWithoutAClusterTokenLeftAdmitsNoNode() throws Exception {
-    Files.writeString(tokens, "");
+    Files.writeString(tokens, "short");
     settle();
 
     assertThat(login(FIRST)).isEqualTo(Login.UNKNOWN);
