@@ -227,13 +227,7 @@ export declare class Entry {
   readonly revision: Revision;
   readonly expiresAtMs?: number | undefined;
   readonly lease?: string | undefined;
-  constructor(
-    key: string,
-    value: Uint8Array,
-    revision: Revision,
-    expiresAtMs?: number | undefined,
-    lease?: string | undefined,
-  );
+  constructor(key: string, value: Uint8Array, revision: Revision, expiresAtMs?: number, lease?: string);
   get text(): string;
   toJSON(): EntryJson;
 }

@@ -72,7 +72,7 @@ final class InstallMonitor {
   private boolean mayGoInPlace(Leadership votedFor, SnapshotChunk chunk, NodeState receiver) {
     Map<Integer, Long> chunks =
         chunkBytes.computeIfAbsent(new Transfer(votedFor, chunk.head()), first -> new HashMap<>());
-    chunks.put(chunk.number(), (long) Mutation.sizeBytes(chunk.mutations()));
+    chunks.put(chunk.number(), Mutation.sizeBytes(chunk.mutations()));
     long deliveredBytes = chunks.values().stream().mapToLong(Long::longValue).sum();
     return chunk.head().isFull()
         || deliveredBytes > maxStagedBytes
