@@ -442,8 +442,9 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public void enqueue(WaitingWrite write) {
-    throw new UnsupportedOperationException();
+  public synchronized void enqueue(WaitingWrite write) {
+    core.clients().enqueue(write, nowNanos);
+    run();
   }
 
   @Override

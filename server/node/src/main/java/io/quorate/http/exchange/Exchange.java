@@ -401,6 +401,11 @@ public sealed class Exchange permits SampledExchange {
     }
   }
 
+  /** Whether this is a write of keys that must not overtake another. Only a renewal may. */
+  public boolean keepsWriteOrder() {
+    return isWrite() && isKeyValueRequest() && !method.equals(HttpMethod.PATCH);
+  }
+
   /** Whether an earlier write of keys on this connection has no response yet. */
   public boolean followsPendingWrite() {
     return connection.hasPendingWriteBefore(this);

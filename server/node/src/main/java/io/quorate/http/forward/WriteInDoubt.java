@@ -1,6 +1,5 @@
 package io.quorate.http.forward;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -17,10 +16,7 @@ final class WriteInDoubt {
 
   /** Whether the request must be refused. A renewal may overtake, so that its lock survives. */
   static boolean blocks(Exchange exchange) {
-    return exchange.traffic().hasWriteInDoubt()
-        && exchange.isWrite()
-        && exchange.isKeyValueRequest()
-        && !exchange.method().equals(HttpMethod.PATCH);
+    return exchange.traffic().hasWriteInDoubt() && exchange.keepsWriteOrder();
   }
 
   static void refuse(Exchange exchange) {

@@ -358,7 +358,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     pending.setResponse(exchange, response);
     ignoresInput |= response.closes();
-    if (readingBatch) {
+    if (readingBatch && !dispatcher.isDeferring()) {
       writeReadyResponses(ctx);
     } else {
       if (response.parts() != null) {
@@ -391,6 +391,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       return;
     }
     writeReadyResponses(ctx);
+    dispatcher.resume();
     flushResponses(ctx);
     if (decoder.isPaused() && !mustPause(ctx)) {
       resumeReading(ctx);

@@ -41,6 +41,7 @@ final class RequestDispatcher {
   private final CurrentRoutes currentRoutes;
   private final LoopTurns turns;
   private final Runnable onWaitEnded;
+  private final WriteBarrier barrier = new WriteBarrier();
 
   /** Null unless a request waits for its turn. */
   private @Nullable Deferred deferred;
@@ -54,9 +55,20 @@ final class RequestDispatcher {
     this.onWaitEnded = onWaitEnded;
   }
 
-  /** Whether a request waits for its turn. No other may be dispatched meanwhile. */
+  /**
+   * Whether a request waits for its turn or for earlier writes. No other may be dispatched
+   * meanwhile.
+   */
   boolean isDeferring() {
-    return deferred != null;
+    return deferred != null || barrier.isHolding();
+  }
+
+  /** Dispatches the write that has waited for earlier ones, if those have their responses. */
+  void resume() {
+    Exchange released = barrier.release();
+    if (released != null) {
+      dispatch(released, currentRoutes::dispatch);
+    }
   }
 
   /**
@@ -77,8 +89,14 @@ final class RequestDispatcher {
 
   /** Passes a complete request to its route, now or in its turn. */
   void dispatch(Exchange exchange) {
-    assert deferred == null : "a request would overtake a deferred one";
-    Action action = exchange.match().action();
+    dispatch(exchange, exchange.match().action());
+  }
+
+  private void dispatch(Exchange exchange, Action action) {
+    assert !isDeferring() : "a request would overtake a deferred one";
+    if (!barrier.admits(exchange)) {
+      return;
+    }
     if (!exchange.match().workload().takesTurn(exchange.body().length)) {
       handle(exchange, action);
       return;
@@ -163,7 +181,7 @@ final class RequestDispatcher {
     exchange.dropBody();
   }
 
-  private static void refuse(Exchange exchange, Problem problem) {
+  static void refuse(Exchange exchange, Problem problem) {
     exchange.dropBody();
     exchange.refuse(problem);
   }
@@ -175,7 +193,7 @@ final class RequestDispatcher {
             + " retry with a longer timeout, or reduce the load");
   }
 
-  private static Problem stopping() {
+  static Problem stopping() {
     return Problem.of(ErrorCode.NOT_LEADING, "this node is stopping; send the write again");
   }
 }
