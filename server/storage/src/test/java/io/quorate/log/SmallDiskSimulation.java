@@ -205,7 +205,7 @@ final class SmallDiskSimulation {
       entryBytes += MutationCodec.sizeBytes(entry.getValue().toMutation(entry.getKey()));
     }
     // The log's margin is an eighth of a segment, which is at most an eighth of the disk.
-    long marginBytes = diskBytes / 64 + 100;
+    long marginBytes = diskBytes / 64 + 100L;
     return process.log.capacityBytes() < APPEND_BYTES
         && storage.list().stream().filter(SegmentFormat::isName).count() > 1
         && storage.usableBytes() >= entryBytes + marginBytes;

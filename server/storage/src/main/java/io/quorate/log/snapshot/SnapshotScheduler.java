@@ -121,6 +121,8 @@ public final class SnapshotScheduler {
   }
 
   /**
+   * A snapshot has begun.
+   *
    * @param sealedBytes the size of the segments that the snapshot replaces
    */
   public synchronized void begun(long sealedBytes) {
