@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A user's {@link FolderNote}s. They are written to {@code $XDG_STATE_HOME/quorate} if that
- * variable is set. Otherwise they go to {@code ~/.local/state/quorate}, or for a user who cannot
- * write there, to {@code /var/tmp/quorate-USER}. All three are read, because two starts may differ
- * in more than their working directory.
+ * A user's {@link FolderNote}s. They are written to {@code ~/.local/state/quorate}, or for a user
+ * who cannot write there, to {@code /var/tmp/quorate-USER}. If {@code $XDG_STATE_HOME} is set, they
+ * first go below that. It is not enough, because the next start may lack the variable, as one by
+ * cron does. All three places are read.
  */
 final class FolderNotes {
 
@@ -77,8 +77,10 @@ final class FolderNotes {
         LOG.warn("cannot read the notes in {}: {}", directory, FileFailure.describe(unreadable));
       }
     }
-    notes.sort(Comparator.comparingLong(FolderNote::sequence).reversed());
-    return notes;
+    return notes.stream()
+        .distinct()
+        .sorted(Comparator.comparingLong(FolderNote::sequence).reversed())
+        .toList();
   }
 
   private static Optional<FolderNote> read(Path file) {
@@ -94,7 +96,6 @@ final class FolderNotes {
   void save(FolderNote note) throws IOException {
     if (configured.isPresent()) {
       saveIn(configured.get(), note);
-      return;
     }
     if (inHome.isPresent()) {
       try {

@@ -78,7 +78,7 @@ final class UsualFolder {
               + " has an outdated copy, because this node has since run on other data in "
               + successor.get().folder()
               + "; move the copy away so that the leader refills this node, or name it in DATA_DIR"
-              + " if no other member has data");
+              + " once if it is current or no other member has data");
     }
   }
 

@@ -146,7 +146,7 @@ final class UsualFolderTest {
   }
 
   @Test
-  void stateDirectoryReplacesTheHomeWhoseNotesStillCount() throws Exception {
+  void notesInTheHomeCountBesideAStateDirectory() throws Exception {
     join("usual", "");
     shell.put("XDG_STATE_HOME", root.resolve("state").toString());
     assertRefused("other", "", "usual");
@@ -155,6 +155,15 @@ final class UsualFolderTest {
     start("usual", "");
     assertThat(root.resolve("state/quorate")).isNotEmptyDirectory();
     assertThat(root.resolve("home")).doesNotExist();
+  }
+
+  @Test
+  void startWithoutTheStateDirectoryIsRefusedToo() throws Exception {
+    shell.put("XDG_STATE_HOME", root.resolve("state").toString());
+    join("usual", "");
+    shell.remove("XDG_STATE_HOME");
+
+    assertRefused("other", "", "usual");
   }
 
   @Test
