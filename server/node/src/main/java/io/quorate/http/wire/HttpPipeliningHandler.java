@@ -358,7 +358,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     pending.setResponse(exchange, response);
     ignoresInput |= response.closes();
-    if (readingBatch && !dispatcher.isDeferring()) {
+    if (readingBatch && !dispatcher.holdsWrites()) {
       writeReadyResponses(ctx);
     } else {
       if (response.parts() != null) {

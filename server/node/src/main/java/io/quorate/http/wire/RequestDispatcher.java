@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes the complete requests of one connection to their routes. A request whose work grows with
  * its body is deferred, unparsed, until its {@link TurnQueue} has time for it. The connection
- * decodes nothing meanwhile, so no later request overtakes it. Owned by the connection's event
- * loop.
+ * decodes nothing meanwhile, so no later request overtakes it. Some writes first wait at the {@link
+ * WriteBarrier}. Owned by the connection's event loop.
  */
 final class RequestDispatcher {
 
@@ -55,20 +55,34 @@ final class RequestDispatcher {
     this.onWaitEnded = onWaitEnded;
   }
 
-  /**
-   * Whether a request waits for its turn or for earlier writes. No other may be dispatched
-   * meanwhile.
-   */
+  /** Whether a request waits for its turn. The connection decodes no further one meanwhile. */
   boolean isDeferring() {
-    return deferred != null || barrier.isHolding();
+    return deferred != null;
   }
 
-  /** Dispatches the write that has waited for earlier ones, if those have their responses. */
+  /** Whether writes wait for {@link #resume}. */
+  boolean holdsWrites() {
+    return !barrier.isEmpty();
+  }
+
+  /** Dispatches the held writes that need not wait any longer. */
   void resume() {
-    Exchange released = barrier.release();
-    if (released != null) {
-      dispatch(released, currentRoutes::dispatch);
+    while (deferred == null) {
+      Exchange released = barrier.release();
+      if (released == null) {
+        return;
+      }
+      if (isLate(released)) {
+        refuse(released, timedOut());
+      } else {
+        start(released, currentRoutes::dispatch);
+      }
     }
+  }
+
+  private boolean isLate(Exchange exchange) {
+    long now = System.nanoTime();
+    return !exchange.isWaitingWrite() && now - exchange.startNanos(now) > maxWaitNanos(exchange);
   }
 
   /**
@@ -89,15 +103,30 @@ final class RequestDispatcher {
 
   /** Passes a complete request to its route, now or in its turn. */
   void dispatch(Exchange exchange) {
-    dispatch(exchange, exchange.match().action());
+    if (!mustHold(exchange)) {
+      start(exchange, exchange.match().action());
+    } else if (mayWait(exchange)) {
+      barrier.hold(exchange, () -> refuse(exchange, stopping()));
+    } else {
+      refuse(exchange, WaitBudget.full());
+    }
   }
 
-  private void dispatch(Exchange exchange, Action action) {
-    assert !isDeferring() : "a request would overtake a deferred one";
-    if (!barrier.admits(exchange)) {
-      return;
+  private boolean mustHold(Exchange exchange) {
+    if (deferred == null) {
+      return barrier.blocks(exchange);
     }
-    if (!exchange.match().workload().takesTurn(exchange.body().length)) {
+    // A released write was deferred between two reads, so the decoder has yet to pause.
+    return WriteBarrier.isOrdered(exchange) || takesTurn(exchange);
+  }
+
+  private static boolean takesTurn(Exchange exchange) {
+    return exchange.match().workload().takesTurn(exchange.body().length);
+  }
+
+  private void start(Exchange exchange, Action action) {
+    barrier.onStarted(exchange);
+    if (!takesTurn(exchange)) {
       handle(exchange, action);
       return;
     }
@@ -118,7 +147,8 @@ final class RequestDispatcher {
   }
 
   private void defer(Exchange exchange, TurnQueue queue) {
-    exchange.markWaitStart(System.nanoTime());
+    assert deferred == null : "a request would overtake a deferred one";
+    exchange.markWaitStart(exchange.startNanos(System.nanoTime()));
     Runnable onTurn =
         () -> {
           endWait(exchange);
@@ -181,7 +211,7 @@ final class RequestDispatcher {
     exchange.dropBody();
   }
 
-  static void refuse(Exchange exchange, Problem problem) {
+  private static void refuse(Exchange exchange, Problem problem) {
     exchange.dropBody();
     exchange.refuse(problem);
   }
@@ -193,7 +223,7 @@ final class RequestDispatcher {
             + " retry with a longer timeout, or reduce the load");
   }
 
-  static Problem stopping() {
+  private static Problem stopping() {
     return Problem.of(ErrorCode.NOT_LEADING, "this node is stopping; send the write again");
   }
 }

@@ -1,9 +1,8 @@
 package io.quorate.http.wire;
 
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.exchange.Workload;
-import java.util.Objects;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,71 +15,83 @@ import org.jspecify.annotations.Nullable;
  *       write, and could delete that of a later one.
  * </ul>
  *
- * <p>A held write has no timer, because its response has to follow those that it waits for. Owned
- * by the connection's event loop.
+ * <p>The connection is still read while writes are held, so that renewals overtake them. A held
+ * write has no timer, because its response has to follow those that it waits for. Owned by the
+ * connection's event loop.
  */
 final class WriteBarrier {
 
   private record Held(Exchange exchange, Runnable releaseMemory) {}
 
+  /** Oldest first. Bounded by the connection's pending requests. */
+  private final ArrayDeque<Held> held = new ArrayDeque<>(0);
+
   /** The connection's latest delete by prefix, until it is seen to have a response. */
   private @Nullable Exchange prefixDelete;
 
-  /** Null unless a write waits for the responses of earlier ones. */
-  private @Nullable Held held;
-
-  /** Whether a write is held. No other request may be dispatched meanwhile. */
-  boolean isHolding() {
-    return held != null;
+  boolean isEmpty() {
+    return held.isEmpty();
   }
 
-  /** Whether the request may start now. If not, it is held for {@link #release}, or refused. */
-  boolean admits(Exchange exchange) {
-    if (!mustWait(exchange)) {
-      if (isPrefixDelete(exchange)) {
-        prefixDelete = exchange;
-      }
-      return true;
-    }
-    if (exchange.waits().admits(exchange)) {
-      held = new Held(exchange, exchange.waits().charge(exchange, exchange.body().length));
-      exchange.whenDropped(this::endHold, () -> refuseAtStop(exchange));
-    } else {
-      RequestDispatcher.refuse(exchange, WaitBudget.full());
-    }
-    return false;
+  /** Whether a new request has to be held. */
+  boolean blocks(Exchange exchange) {
+    return (!held.isEmpty() || awaitsResponses(exchange)) && isOrdered(exchange);
   }
 
-  /** Returns the held write if {@link #admits} would let it start now, and otherwise null. */
+  /**
+   * A route that has discarded a write's body only redirects it. If the write were held, this node
+   * might become the leader, and store an empty value.
+   */
+  static boolean isOrdered(Exchange exchange) {
+    Workload workload = exchange.match().workload();
+    boolean needsBody = workload == Workload.VALUE || workload == Workload.ITEMS;
+    return exchange.keepsWriteOrder() && !(needsBody && exchange.match().budget() == null);
+  }
+
+  /** Holds a request, and charges it to the budget of waits. Its timeout runs meanwhile. */
+  void hold(Exchange exchange, Runnable onStop) {
+    exchange.markWaitStart(System.nanoTime());
+    var waiting = new Held(exchange, exchange.waits().charge(exchange, exchange.body().length));
+    held.add(waiting);
+    exchange.whenDropped(
+        () -> remove(waiting),
+        () -> {
+          remove(waiting);
+          onStop.run();
+        });
+  }
+
+  /** Takes the oldest held request if it may start now; otherwise returns null. */
   @Nullable Exchange release() {
-    Held waiting = held;
-    if (waiting == null || mustWait(waiting.exchange())) {
+    Held oldest = held.peek();
+    if (oldest == null || awaitsResponses(oldest.exchange())) {
       return null;
     }
-    endHold();
-    return waiting.exchange();
+    remove(oldest);
+    return oldest.exchange();
   }
 
-  private boolean mustWait(Exchange exchange) {
+  /** Call this for each request that passes the barrier. */
+  void onStarted(Exchange exchange) {
+    if (isPrefixDelete(exchange)) {
+      prefixDelete = exchange;
+    }
+  }
+
+  private boolean awaitsResponses(Exchange exchange) {
     if (prefixDelete != null && prefixDelete.response() != null) {
       prefixDelete = null;
     }
     if (isPrefixDelete(exchange) || exchange.isWaitingWrite()) {
       return exchange.followsPendingWrite();
     }
-    return prefixDelete != null && exchange.keepsWriteOrder();
+    return prefixDelete != null;
   }
 
-  private void refuseAtStop(Exchange exchange) {
-    endHold();
-    RequestDispatcher.refuse(exchange, RequestDispatcher.stopping());
-  }
-
-  private void endHold() {
-    Held ended = Objects.requireNonNull(held);
-    held = null;
-    ended.exchange().whenDropped(() -> {});
-    ended.releaseMemory().run();
+  private void remove(Held waiting) {
+    held.remove(waiting);
+    waiting.exchange().whenDropped(() -> {});
+    waiting.releaseMemory().run();
   }
 
   private static boolean isPrefixDelete(Exchange exchange) {

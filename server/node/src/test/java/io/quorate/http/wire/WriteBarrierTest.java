@@ -1,10 +1,22 @@
 package io.quorate.http.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.quorate.access.Credentials;
+import io.quorate.core.data.Key;
+import io.quorate.core.store.Entry;
+import io.quorate.http.HttpServer;
 import io.quorate.http.ReceivedResponse;
+import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
+import io.quorate.http.TestLeaderSearch;
 import io.quorate.http.Wire;
+import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.request.CurrentRoutes;
+import io.quorate.replication.api.Replica;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Pipelines that mix ordinary writes with waiting ones and with deletes by prefix. */
@@ -58,14 +70,48 @@ final class WriteBarrierTest {
   }
 
   @Test
-  void renewalOvertakesADeleteByPrefix() {
-    wire.send(PUT + Wire.request("PUT", "/v1/kv/lock?w=1&ttl=1h", "holder"));
-    leader.deliver(0, 1);
-    confirm(2);
+  void renewalOvertakesAHeldWrite() {
+    wire.send(Wire.request("PUT", "/v1/kv/lock?w=1&ttl=1h", "holder"));
+    confirm(1);
 
-    wire.send(DELETE_PREFIX + Wire.request("PATCH", "/v1/kv/lock?w=1&ttl=1h", "")).runTasks();
+    wire.send(PUT + DELETE_PREFIX + Wire.request("PATCH", "/v1/kv/lock?w=1&ttl=1h", ""));
+    wire.runTasks();
 
-    assertThat(leader.lastVersion()).isEqualTo(4);
+    assertThat(leader.store().newest(Key.of("lock"))).extracting(Entry::version).isEqualTo(3L);
+  }
+
+  @Test
+  void writeWhoseTimeoutPassesWhileItIsHeldIsNotApplied() {
+    wire.send(PUT + DELETE_PREFIX.replace("&w=1", "&w=1&timeout=1ms"));
+    long sentNanos = System.nanoTime();
+    await().until(() -> System.nanoTime() - sentNanos > TimeUnit.MILLISECONDS.toNanos(1));
+    confirm(1);
+
+    wire.responses().get(1).assertNotApplied(503);
+    assertThat(read().text()).isEqualTo("first");
+  }
+
+  @Test
+  void writeWhoseBodyAFollowerHasDiscardedIsNotExecutedAfterAnElection() {
+    var follower = new TestFollower();
+    TestLeaderSearch search = follower.node.leaderSearch;
+    search.found = Optional.empty();
+    search.promising = true;
+    var routes = new CurrentRoutes(routesOf(follower));
+    var client = new Wire(routes, HttpOptions.DEFAULT, Credentials.UNSECURED, System::nanoTime);
+    client.send(DELETE_PREFIX + PUT).runTasks();
+
+    routes.set(routesOf(leader));
+    search.setLeader("http://127.0.0.1:1");
+    search.next.complete(search.found);
+
+    assertThat(client.responses()).map(ReceivedResponse::status).containsExactly(307, 307);
+    assertThat(leader.lastVersion()).isZero();
+  }
+
+  private static CurrentRoutes.RoleRoutes routesOf(Replica replica) {
+    HttpOptions options = HttpOptions.DEFAULT;
+    return CurrentRoutes.RoleRoutes.of(HttpServer.routes(replica, options), options);
   }
 
   @Test
