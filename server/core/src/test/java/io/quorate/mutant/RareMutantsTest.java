@@ -181,7 +181,7 @@ final class RareMutantsTest {
           Mutant.of(
               "held writes leave in the order of their quorums",
               "flow.OverloadTest#writesThatWaitedForTheLeaderKeepTheirOrderWhateverTheirQuorums",
-              "QueuedWrites.java",
+              "HeldWrites.java",
               "first.arrival < oldest.arrival",
               "first.arrival > oldest.arrival"),
           Mutant.of(
