@@ -77,6 +77,16 @@ public final class TurnQueue {
     return step;
   }
 
+  public long nowNanos() {
+    return clock.getAsLong();
+  }
+
+  /** Charges work that began while the queue {@linkplain #isFree was free}, and ends now. */
+  public void chargeSince(long startNanos) {
+    scheduleRenewal();
+    spentNanos += clock.getAsLong() - startNanos;
+  }
+
   /** Starts no further step until the stage completes, which it may do on any thread. */
   void suspendUntil(CompletionStage<?> stage) {
     suspended = true;

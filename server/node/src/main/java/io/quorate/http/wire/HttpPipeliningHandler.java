@@ -47,6 +47,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final NodeLoad nodeLoad;
   private final LoopTurns turns;
   private final RequestDispatcher dispatcher;
+  private final PipelinePacer pacer;
   private final ConnectionLoad load;
   private final PendingRequests pending;
   private final HttpCounts counts;
@@ -92,6 +93,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.nodeLoad = nodeLoad;
     this.turns = turns;
     this.dispatcher = new RequestDispatcher(currentRoutes, turns, () -> scheduleDrain(context()));
+    this.pacer = new PipelinePacer(turns.pipelines(), this::serve);
     this.load = new ConnectionLoad(nodeLoad, traffic, options.timeouts().responseNanos());
     this.pending = new PendingRequests(options.load().maxPipelinedRequests());
     this.counts = counts;
@@ -112,6 +114,9 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       return;
     }
     traffic.countPart();
+    if (startsRequest(message) && !traffic.isUsedByLeader()) {
+      pacer.onRequest();
+    }
     if (message instanceof FastPathRequest request) {
       Exchange exchange =
           isSampling()
@@ -173,6 +178,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private boolean mustPause(ChannelHandlerContext ctx) {
     return pending.isFull()
         || dispatcher.isDeferring()
+        || pacer.mustPause()
         || traffic.awaitsDisk()
         || !writer.isWritable(ctx);
   }
@@ -181,6 +187,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   public void channelReadComplete(ChannelHandlerContext ctx) {
     readingBatch = false;
     flushResponses(ctx);
+    pacer.onReadEnded();
     if (decoder.isPaused() && !mustPause(ctx)) {
       scheduleDrain(ctx);
     }
@@ -386,6 +393,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
 
   private void drain() {
     drainScheduled = false;
+    serve();
+  }
+
+  /** Writes the responses that are ready, and reads on if it may. */
+  private void serve() {
     ChannelHandlerContext ctx = context;
     if (ctx == null || !ctx.channel().isActive()) {
       return;
@@ -407,6 +419,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
     readingBatch = false;
     flushResponses(ctx);
+    pacer.onReadEnded();
     if (!decoder.isPaused()) {
       ctx.channel().config().setAutoRead(true);
     } else if (!mustPause(ctx)) {

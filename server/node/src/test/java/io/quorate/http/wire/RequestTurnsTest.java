@@ -143,6 +143,35 @@ final class RequestTurnsTest {
   }
 
   @Test
+  void deepPipelineOfCheapRequestsWaitsForItsTurn() {
+    flood(turnsOf(wire).pipelines());
+    String put = Wire.request("PUT", "/v1/kv/a", "2");
+    int free = PipelinePacer.FREE_REQUESTS;
+    for (int read = 0; read < 2; read++) {
+      assertThat(wire.send(put.repeat(free)).responses()).hasSize(free);
+    }
+
+    // The request that exceeds the limit has been decoded, and is the last before the pause.
+    assertThat(wire.send(put.repeat(100)).responses()).hasSize(free + 1);
+    flooded = false;
+
+    assertThat(wire.responses()).hasSize(100 - free - 1);
+  }
+
+  @Test
+  void deepPipelineIsChargedToItsQueue() {
+    turnNanos = TurnQueue.REQUEST_BUDGET_NANOS;
+    var pacer = new PipelinePacer(turnsOf(wire).pipelines(), () -> {});
+    for (int request = 0; request < 100; request++) {
+      pacer.onRequest();
+    }
+    assertThat(pacer.mustPause()).isFalse();
+    pacer.onReadEnded();
+
+    assertThat(turnsOf(wire).pipelines().isFree()).isFalse();
+  }
+
+  @Test
   void smallBatchDoesNotWaitForLargeOnesOrListings() {
     flood(turnsOf(wire).large().queue());
     flood(turnsOf(wire).listings());
