@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * ran in the same cycle, so a drift of the machine's speed does not widen it.
  *
  * @param perSecond null in an open loop
- * @param simultaneousP50 of the medians while all quorums wrote at once; null if they never did
+ * @param simultaneousP50 required by the format, but no longer measured or used
  */
 public record QuorumRatios(
     Sweep.Load load,

@@ -13,6 +13,9 @@ public final class NodeCommand {
    */
   public static final String NODE_MAIN = "io.quorate.node.Main";
 
+  /** Main class of several nodes in one JVM, also by name only. */
+  private static final String SHARED_PROCESS_MAIN = "io.quorate.node.SharedProcessMain";
+
   /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";
 
@@ -39,6 +42,11 @@ public final class NodeCommand {
    */
   public static List<String> withHeap(String mainClass, List<String> heap) {
     return of(mainClass, System.getProperty(CLASS_CACHE, ""), heap);
+  }
+
+  /** The command that runs several nodes in one JVM, with the options of a node on its own. */
+  static List<String> ofSharedProcess() {
+    return withHeap(SHARED_PROCESS_MAIN, List.of());
   }
 
   static List<String> of(String mainClass, String classCache, List<String> heap) {

@@ -237,7 +237,9 @@ final class SweepCommand extends LoadCommand {
               Map.of(),
               data == null ? null : data.path(),
               topology.zones());
-      try (LocalCluster cluster = LocalCluster.start(config, client, output.context())) {
+      try (LocalCluster cluster =
+          LocalCluster.startNamed(
+              config, NodeCommand.ofSharedProcess(), client, output.context())) {
         TopologyKeeper.apply(cluster, topology, client, context().stop());
         LeaderSearch.Found leader =
             new LeaderSearch.Found(

@@ -38,15 +38,9 @@ final class SweepFlags {
   private static final Duration WARMUP = Duration.ofSeconds(5);
   private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
 
-  private static final Duration SIMULTANEOUS = Duration.ofSeconds(3);
-
-  /** Six new nodes on two cores compile most of their hot code in this time. */
+  /** A cluster may be warm already, or new and slowed by its compilers and disks. */
   private static final WarmUpPlan EXPERIMENT_WARMUP =
-      new WarmUpPlan(Duration.ofSeconds(12), false, QUICK_WARMUP, SIMULTANEOUS);
-
-  /** A running cluster may be warm already, or new and slowed by its disks. */
-  private static final WarmUpPlan RUNNING_EXPERIMENT_WARMUP =
-      new WarmUpPlan(Duration.ofSeconds(24), true, QUICK_WARMUP, SIMULTANEOUS);
+      new WarmUpPlan(Duration.ofSeconds(24), true, QUICK_WARMUP);
 
   /** With --topology, the default number of writes is what fits into this time, in steps of 100. */
   private static final double TOPOLOGY_SECONDS = 70;
@@ -222,7 +216,7 @@ final class SweepFlags {
         load.arrivals(),
         quota,
         preset().blocks(),
-        warmUp(nodes != null),
+        warmUp(),
         load.connections(preset()),
         load.mix(),
         load.workload(preset()),
@@ -244,14 +238,14 @@ final class SweepFlags {
     return quick ? "--quick" : lab ? "--lab" : "--no-baseline";
   }
 
-  private WarmUpPlan warmUp(boolean runningCluster) throws CommandException {
+  private WarmUpPlan warmUp() throws CommandException {
     Duration limit = load.warmupLimit();
     if (limit != null) {
       WarmUpPlan limited = WarmUpPlan.of(Collections.min(List.of(WARMUP, limit)));
-      return experiment && runningCluster ? limited.untilSteady() : limited;
+      return experiment ? limited.untilSteady() : limited;
     }
     if (experiment) {
-      return runningCluster ? RUNNING_EXPERIMENT_WARMUP : EXPERIMENT_WARMUP;
+      return EXPERIMENT_WARMUP;
     }
     return WarmUpPlan.of(isQuick() ? QUICK_WARMUP : WARMUP);
   }

@@ -383,16 +383,6 @@ final class SweepCommandTest {
   }
 
   @Test
-  @Tag("slow")
-  void labExperimentAlsoWritesWithAllQuorumsAtOnceAndDoesNotCountThoseWrites() throws Exception {
-    assertThat(sweep("--lab-experiment", "--writes=200", "--connections=2")).isZero();
-
-    Sweep sweep = SweepFile.read(directory.resolve("out/sweep.json"));
-    assertThat(sweep.results()).hasSize(2).allMatch(result -> result.count() == 200);
-    assertThat(sweep.ratios()).singleElement().matches(pair -> pair.simultaneousP50() != null);
-  }
-
-  @Test
   void usersKeyIsKeptAndKeysOfAnEarlierRunAreReused() {
     byte[] mine = {'m'};
     leader.hold(1, new Revision(1, 0), mine);

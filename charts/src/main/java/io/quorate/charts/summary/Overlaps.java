@@ -67,7 +67,8 @@ public final class Overlaps {
     for (int to = 0; to < writes.size(); to++) {
       List<Integer> longest = new ArrayList<>();
       for (int from = 0; from < to; from++) {
-        Optional<Interval> rise = separation.order(writes.get(from), writes.get(to), Statistic.P50);
+        Optional<Interval> rise =
+            separation.latency(writes.get(from), writes.get(to), Statistic.P50);
         if (rise.isPresent() && rise.get().low() > 0 && series.get(from).size() > longest.size()) {
           longest = new ArrayList<>(series.get(from));
         }
@@ -86,7 +87,7 @@ public final class Overlaps {
   public static Optional<String> sentence(Sweep sweep, Statistic statistic) {
     return sentence(
         Pictures.lightestWrites(sweep),
-        (from, to) -> new Separation(sweep).order(from, to, statistic));
+        (from, to) -> new Separation(sweep).latency(from, to, statistic));
   }
 
   /** The sentence about the throughput under load. */

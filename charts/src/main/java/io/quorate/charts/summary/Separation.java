@@ -39,22 +39,6 @@ final class Separation {
         : Optional.of(new Interval(second.low() - first.high(), second.high() - first.low()));
   }
 
-  /**
-   * As {@link #latency}, but only the sign is reliable. Simultaneous writes show the order of two
-   * medians with less noise, but under another load than that of the figures.
-   */
-  Optional<Interval> order(Sweep.Result from, Sweep.Result to, Statistic statistic) {
-    Sweep.Figure before = figure(from, statistic);
-    Sweep.Figure after = figure(to, statistic);
-    if (statistic != Statistic.P50 || before == null || after == null) {
-      return latency(from, to, statistic);
-    }
-    return ratios(from, to)
-        .flatMap(ratios -> Optional.ofNullable(ratios.simultaneousP50()))
-        .map(ratio -> difference(before.us(), after.us(), ratio))
-        .or(() -> latency(from, to, statistic));
-  }
-
   /** The interval of the second throughput minus the first; empty if unknown. */
   Optional<Interval> throughput(Sweep.Result from, Sweep.Result to) {
     Optional<Interval> ratio =

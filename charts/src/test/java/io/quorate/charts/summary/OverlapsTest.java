@@ -11,7 +11,6 @@ import io.quorate.charts.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class OverlapsTest {
@@ -44,18 +43,12 @@ final class OverlapsTest {
   }
 
   private static Sweep paired(Interval ofNeighbours, Interval ofOthers) {
-    return paired(ofNeighbours, ofOthers, null);
-  }
-
-  private static Sweep paired(
-      Interval ofNeighbours, Interval ofOthers, @Nullable Interval simultaneous) {
     List<QuorumRatios> ratios = new ArrayList<>();
     for (int to = 2; to <= Sweeps.FOLLOWERS; to++) {
       for (int from = 1; from < to; from++) {
         Interval ratio = to == from + 1 ? ofNeighbours : ofOthers;
         ratios.add(
-            new QuorumRatios(
-                Sweep.Load.LIGHT, from, to, ratio, ratio, ratio, ratio, null, simultaneous));
+            new QuorumRatios(Sweep.Load.LIGHT, from, to, ratio, ratio, ratio, ratio, null, null));
       }
     }
     return Sweeps.with(Sweeps.withIntervals(LINKS, 0.9), Map.of("ratios", ratios));
@@ -68,19 +61,6 @@ final class OverlapsTest {
     assertThat(Overlaps.risingMedians(sweep))
         .contains("The medians differ by more than noise: w=1 < w=2 < w=3 < w=4 < w=5.");
     assertThat(Overlaps.risingMedians(paired(new Interval(0.99, 1.3)))).isEmpty();
-  }
-
-  @Test
-  void simultaneousWritesDecideTheOrderOfTheMediansButNotTheirCost() {
-    Interval unclear = new Interval(0.5, 1.3);
-    Interval clear = new Interval(1.05, 1.3);
-    Sweep sweep = paired(unclear, unclear, clear);
-
-    assertThat(Overlaps.risingMedians(sweep))
-        .contains("The medians differ by more than noise: w=1 < w=2 < w=3 < w=4 < w=5.");
-    assertThat(Overlaps.sentence(sweep, Statistic.MEAN)).isPresent();
-    assertThat(Headline.of(sweep)).isEqualTo(Headline.of(paired(unclear)));
-    assertThat(Overlaps.risingMedians(paired(clear, clear, unclear))).isEmpty();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.quorate.http.usage.UsageAction;
 import io.quorate.http.watch.EventEncoder;
 import io.quorate.http.watch.WatchLimiter;
 import io.quorate.memory.MemoryAccount;
+import io.quorate.memory.MemoryShare;
 import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.EventTexts;
@@ -60,7 +61,7 @@ record Budgets(
     // really sends is limited by its window, for which the memory's plan sets heap aside.
     long replication =
         Math.max(options.bodies().maxReceivedBytes(), 2L * options.bodies().maxReplicationBytes());
-    long heapBytes = Runtime.getRuntime().maxMemory();
+    long heapBytes = MemoryShare.heapBytes();
     long auditBytes =
         options.audited().prefixes().isEmpty() ? 0 : memory.setAside(MemoryUse.AUDITED_WRITES);
     return new Budgets(

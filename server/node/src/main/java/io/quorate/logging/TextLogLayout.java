@@ -15,6 +15,8 @@ import java.util.Locale;
  * <pre>
  *  2026-01-31T12:00:00.000+01:00 INFO  LeaderFacade leading with epoch 1
  * </pre>
+ *
+ * <p>A {@link ThreadNodeName} follows the level, in brackets.
  */
 final class TextLogLayout extends LayoutBase<ILoggingEvent> {
 
@@ -32,8 +34,12 @@ final class TextLogLayout extends LayoutBase<ILoggingEvent> {
     time.formatTo(Instant.ofEpochMilli(event.getTimeStamp()), line);
     line.append(' ')
         .append(level)
-        .append(" ".repeat(Math.max(1, LEVEL_WIDTH + 1 - level.length())))
-        .append(logger, logger.lastIndexOf('.') + 1, logger.length())
+        .append(" ".repeat(Math.max(1, LEVEL_WIDTH + 1 - level.length())));
+    String node = ThreadNodeName.get();
+    if (node != null) {
+      line.append('[').append(node).append("] ");
+    }
+    line.append(logger, logger.lastIndexOf('.') + 1, logger.length())
         .append(' ')
         .append(event.getFormattedMessage())
         .append(System.lineSeparator());

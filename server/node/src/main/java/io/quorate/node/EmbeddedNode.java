@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,11 @@ public final class EmbeddedNode {
   /** Why the node has stopped by itself, if it has. */
   public Optional<Throwable> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  /** Calls the handler if the node stops by itself, once it has ended. */
+  void whenFailed(Consumer<Throwable> handler) {
+    var unused = ended.thenRun(() -> failure().ifPresent(handler));
   }
 
   /** Stops the node as SIGTERM would, and waits until its port and files are released. */

@@ -1,6 +1,7 @@
 package io.quorate.http.exchange;
 
 import io.quorate.audit.AuditPrefixes;
+import io.quorate.memory.MemoryShare;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -52,7 +53,7 @@ public record HttpOptions(
         new Bodies(
             /* maxValueBytes= */ 1 << 20,
             /* maxReplicationBytes= */ 16 << 20,
-            /* maxReceivedBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+            /* maxReceivedBytes= */ MemoryShare.heapBytes() / HEAP_SHARE);
 
     public Bodies withMaxValueBytes(int other) {
       return new Bodies(other, maxReplicationBytes, maxReceivedBytes);
@@ -117,7 +118,7 @@ public record HttpOptions(
             /* maxConnections= */ 10_000,
             /* maxPipelinedRequests= */ 128,
             /* maxRequests= */ 100_000,
-            /* maxResponseBytes= */ Runtime.getRuntime().maxMemory() / HEAP_SHARE,
+            /* maxResponseBytes= */ MemoryShare.heapBytes() / HEAP_SHARE,
             /* maxForwardedWaits= */ Integer.MAX_VALUE);
 
     public Load withMaxConnections(int other) {

@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.ClientSlots;
 import io.quorate.core.store.HeapRegions;
+import io.quorate.memory.MemoryShare;
 import io.quorate.peer.link.BatchSender;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
   private static final int RESERVED_REGIONS = 4;
 
   public static HeapBudget ofThisNode() {
-    return new HeapBudget(Runtime.getRuntime().maxMemory(), regionsOfThisNode());
+    return new HeapBudget(MemoryShare.heapBytes(), regionsOfThisNode());
   }
 
   /** How much of the heap can hold data. */

@@ -6,6 +6,7 @@ import io.quorate.core.store.Store;
 import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.memory.MemoryPlan;
 import io.quorate.memory.MemoryPlan.Limit;
+import io.quorate.memory.MemoryShare;
 import java.lang.management.ManagementFactory;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,8 +39,8 @@ public final class MemoryVariables {
     HeapBudget heap = HeapBudget.ofThisNode();
     return new MemoryPlan(
         heap.usableBytes(),
-        totalBytes(),
-        PlatformDependent.maxDirectMemory(),
+        MemoryShare.of(totalBytes()),
+        MemoryShare.of(PlatformDependent.maxDirectMemory()),
         heap.valueBytes(DiskVariables.valueBytes(environment)),
         configured);
   }

@@ -6,6 +6,7 @@ import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.UnsecuredStart;
+import io.quorate.memory.MemoryShare;
 import io.quorate.process.Background;
 import io.quorate.replication.api.SnapshotStream;
 
@@ -36,7 +37,7 @@ public final class StateExport {
 
   /** A stream that has not begun. Any thread may call. */
   public SnapshotStream stream() {
-    long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+    long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, MemoryShare.heapBytes() / 8);
     return new StateStream(
         loop, background, barrier, core.store(), this::head, this::mayBeBehind, limitBytes);
   }

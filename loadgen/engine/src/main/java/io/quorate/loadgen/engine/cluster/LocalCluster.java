@@ -13,16 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A leader and its followers on loopback, each in its own process. Closing the cluster stops them.
- */
+/** A leader and its followers on loopback, in child processes. Closing the cluster stops them. */
 public final class LocalCluster implements AutoCloseable {
   /** Instead of a leader's port: use any free ports. */
   public static final int ANY_PORT = 0;
@@ -55,48 +50,77 @@ public final class LocalCluster implements AutoCloseable {
       @Nullable Path data,
       List<String> zones) {
 
-    /** Nodes that keep their data can change roles, so they are not named by role. */
-    private String name(int node) {
-      return data != null ? "node-" + node : node == 0 ? "leader" : "follower-" + node;
-    }
-
-    private int port(int node) {
+    int port(int node) {
       return leaderPort == ANY_PORT ? ANY_PORT : leaderPort + node;
     }
   }
 
-  private final Config config;
-  private final List<String> command;
-  private final StopSignal stop;
-  private final List<NodeProcess> nodes = new ArrayList<>();
-  private final List<NodeUrl> followers = new ArrayList<>();
-  private @Nullable NodeUrl leader;
+  /** One of the ways in which a {@link NodeStarter} starts the nodes. */
+  private interface Start {
+    List<NodeUrl> run(NodeStarter starter) throws CommandException;
+  }
 
-  private LocalCluster(Config config, List<String> command, StopSignal stop) {
+  private final Config config;
+  private final StopSignal stop;
+  private final List<NodeProcess> nodes;
+  private final List<NodeUrl> urls;
+  private final List<NodeUrl> followers;
+  private NodeUrl leader;
+
+  private LocalCluster(
+      Config config, StopSignal stop, List<NodeProcess> nodes, List<NodeUrl> urls) {
     this.config = config;
-    this.command = command;
     this.stop = stop;
+    this.nodes = nodes;
+    this.urls = List.copyOf(urls);
+    leader = urls.get(0);
+    followers = new ArrayList<>(urls.subList(1, urls.size()));
   }
 
   /**
-   * Starts a cluster and waits until its leader is serving and streams to every follower.
+   * Starts a process for each node, and waits until the leader is serving and streams to every
+   * follower.
    *
    * @throws CommandException when that fails; no node is left running then
    */
   public static LocalCluster start(Config config, HttpClient client, CommandContext context)
       throws CommandException {
-    LocalCluster cluster = new LocalCluster(config, context.nodeCommand(), context.stop());
+    return start(config, client, context, starter -> starter.startProcesses(context.nodeCommand()));
+  }
+
+  /**
+   * As {@link #start}, for a cluster whose roles stay as they are. The nodes get any free ports,
+   * and the IDs {@code leader}, {@code follower-1} and so on. Without data, they share one process.
+   *
+   * @param sharedCommand the command of that process
+   */
+  public static LocalCluster startNamed(
+      Config config, List<String> sharedCommand, HttpClient client, CommandContext context)
+      throws CommandException {
+    Start start =
+        config.data() == null
+            ? starter -> starter.startSharedProcess(sharedCommand)
+            : starter -> starter.startNamedProcesses(context.nodeCommand());
+    return start(config, client, context, start);
+  }
+
+  private static LocalCluster start(
+      Config config, HttpClient client, CommandContext context, Start start)
+      throws CommandException {
+    createDirectories(config);
+    NodeStarter starter = new NodeStarter(config, START_TIMEOUT, context.stop());
     try {
-      cluster.startNodes();
+      List<NodeUrl> urls = start.run(starter);
+      LocalCluster cluster = new LocalCluster(config, context.stop(), starter.processes(), urls);
       cluster.awaitStreaming(new StatusReader(client));
       return cluster;
     } catch (CommandException failure) {
-      cluster.close();
+      stopAll(starter.processes());
       throw failure;
     }
   }
 
-  private void startNodes() throws CommandException {
+  private static void createDirectories(Config config) throws CommandException {
     try {
       Files.createDirectories(config.logs());
       if (config.data() != null) {
@@ -106,51 +130,6 @@ public final class LocalCluster implements AutoCloseable {
       throw CommandException.failed(
           "cannot create a directory of the cluster: " + FileProblem.describe(failed));
     }
-    Map<String, String> followerVariables =
-        new HashMap<>(config.data() == null ? Map.of() : settings());
-    followerVariables.put("ROLE", "follower");
-    for (int follower = 1; follower <= config.followers(); follower++) {
-      startNode(follower, followerVariables);
-    }
-    for (NodeProcess follower : nodes) {
-      followers.add(follower.awaitListening(START_TIMEOUT, stop));
-    }
-    Map<String, String> leaderVariables = new HashMap<>(settings());
-    leaderVariables.put("ROLE", "leader");
-    leaderVariables.put(
-        "FOLLOWER_URLS",
-        followers.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
-    leader = startNode(0, leaderVariables).awaitListening(START_TIMEOUT, stop);
-  }
-
-  /** Settings of the leader, and of every node that may become the leader. */
-  private Map<String, String> settings() {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("MIN_DELAY_MS", Double.toString(config.delays().minMs()));
-    settings.put("MAX_DELAY_MS", Double.toString(config.delays().maxMs()));
-    if (config.writeQuorum() != null) {
-      settings.put("WRITE_QUORUM", config.writeQuorum());
-    }
-    return settings;
-  }
-
-  private NodeProcess startNode(int number, Map<String, String> role) throws CommandException {
-    String name = config.name(number);
-    Map<String, String> environment = new HashMap<>();
-    environment.put("EVENT_LOOPS", "1"); // the nodes share this machine's CPUs
-    environment.putAll(config.variables());
-    environment.putAll(role);
-    if (!config.zones().isEmpty()) {
-      environment.put("ZONE", config.zones().get(number));
-    }
-    if (config.data() != null) {
-      environment.put("DATA_DIR", config.data().resolve(name).toString());
-    }
-    environment.put("PORT", Integer.toString(config.port(number)));
-    NodeProcess node =
-        NodeProcess.start(name, command, environment, config.logs().resolve(name + ".log"));
-    nodes.add(node);
-    return node;
   }
 
   private void awaitStreaming(StatusReader reader) throws CommandException {
@@ -200,7 +179,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** The leader's URL. */
   public NodeUrl leader() {
-    return Objects.requireNonNull(leader);
+    return leader;
   }
 
   /** The followers' URLs. */
@@ -208,9 +187,18 @@ public final class LocalCluster implements AutoCloseable {
     return List.copyOf(followers);
   }
 
-  /** The nodes, followers first. */
+  /** The URL of the first leader, then those of its followers, whichever node leads now. */
+  List<NodeUrl> urls() {
+    return urls;
+  }
+
+  /** The nodes' processes, followers first; only one if the nodes share it. */
   public List<NodeProcess> nodes() {
-    return List.copyOf(nodes);
+    return nodes;
+  }
+
+  public boolean sharesOneProcess() {
+    return nodes.size() < urls.size();
   }
 
   /** A one-line description of the first exited node; null while all are running. */
@@ -240,6 +228,10 @@ public final class LocalCluster implements AutoCloseable {
   /** Stops all nodes: SIGTERM, then SIGKILL after a timeout. */
   @Override
   public void close() {
+    stopAll(nodes);
+  }
+
+  private static void stopAll(List<NodeProcess> nodes) {
     nodes.forEach(NodeProcess::terminate);
     nodes.forEach(NodeProcess::awaitExitOrKill);
   }

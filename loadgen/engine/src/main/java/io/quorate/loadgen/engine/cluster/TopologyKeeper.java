@@ -10,12 +10,9 @@ import io.quorate.loadgen.engine.client.NodeStatus;
 import io.quorate.loadgen.engine.client.StatusReader;
 import io.quorate.loadgen.engine.client.StopSignal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +29,7 @@ public final class TopologyKeeper {
   private final StopSignal stop;
 
   /** The first leader, then the follower behind each link of the topology. */
-  private final List<NodeUrl> nodes = new ArrayList<>();
+  private final List<NodeUrl> nodes;
 
   /** The incarnation of the last leader that got the delays. */
   private String configured = "";
@@ -43,8 +40,7 @@ public final class TopologyKeeper {
     this.topology = topology;
     this.stop = stop;
     // Zones go by the order of the start, whichever node leads after a restart with data.
-    cluster.nodes().forEach(node -> nodes.add(Objects.requireNonNull(node.url())));
-    Collections.rotate(nodes, 1);
+    nodes = cluster.urls();
   }
 
   /**

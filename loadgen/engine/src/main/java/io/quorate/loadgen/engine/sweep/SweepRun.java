@@ -118,7 +118,6 @@ public final class SweepRun {
     Random order = new Random(settings.workload().seed());
     String cutShort = warmUp.preload();
     cutShort = cutShort == null ? warmUp.open() : cutShort;
-    cutShort = cutShort == null ? compareSimultaneously() : cutShort;
     for (int round = 1; round <= settings.rounds(); round++) {
       for (Sweep.Load load : settings.loads()) {
         cutShort = cutShort == null ? measure(plan.passes(load, round), warmUp, order) : cutShort;
@@ -132,21 +131,6 @@ public final class SweepRun {
       }
     }
 
-    return cutShort;
-  }
-
-  private @Nullable String compareSimultaneously() {
-    if (!settings.loads().contains(Sweep.Load.LOADED)) {
-      return null;
-    }
-    List<Pass> passes =
-        plan.passes(Sweep.Load.LOADED, 1).stream()
-            .filter(pass -> pass.delay() == Sweep.Delay.INJECTED && pass.zones() == 1)
-            .toList();
-    SimultaneousLoad load = new SimultaneousLoad(settings, runner, target);
-    String cutShort =
-        load.run(passes, settings.warmup().simultaneous(), new Random(settings.workload().seed()));
-    report.setSimultaneous(load.cycles());
     return cutShort;
   }
 

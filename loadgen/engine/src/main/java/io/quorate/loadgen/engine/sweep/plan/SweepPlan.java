@@ -142,7 +142,6 @@ public record SweepPlan(
 
   private double secondsWithinQuota() {
     double warmUps = settings.warmup().expectedOpeningSeconds();
-    warmUps += settings.warmup().simultaneous().toMillis() / 1e3;
     for (Sweep.Load load : settings.loads()) {
       warmUps += settings.rounds() * settings.warmup().eachLoad().toMillis() / 1e3;
       warmUps +=

@@ -72,8 +72,17 @@ public final class QuorateTarget implements SweepTarget {
         leader,
         plan.topology().withRoundTrips(cluster.roundTrips().roundTripsMs()),
         status.fsync(),
-        (own == null ? "" : Resources.version() + ", ") + "transport " + status.transport(),
+        describeServer(status),
         !cluster.roundTrips().isComplete());
+  }
+
+  private String describeServer(NodeStatus status) {
+    String transport = "transport " + status.transport();
+    if (own == null) {
+      return transport;
+    }
+    String sharing = own.sharesOneProcess() ? "; all nodes share one process, and use TCP" : "";
+    return Resources.version() + ", " + transport + sharing;
   }
 
   @Override

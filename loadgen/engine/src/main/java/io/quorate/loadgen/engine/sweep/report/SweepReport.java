@@ -10,10 +10,8 @@ import io.quorate.charts.summary.ResidualTable;
 import io.quorate.charts.summary.StalenessTable;
 import io.quorate.charts.summary.ZoneTable;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.engine.sweep.plan.Pass;
 import io.quorate.loadgen.engine.sweep.plan.SweepPlan;
 import io.quorate.loadgen.engine.sweep.progress.SweepOutput;
-import io.quorate.loadgen.engine.sweep.statistics.Block;
 import io.quorate.loadgen.engine.sweep.store.MismatchCounter;
 import io.quorate.loadgen.engine.sweep.store.SweepTarget;
 import java.io.PrintStream;
@@ -22,7 +20,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,11 +97,6 @@ public final class SweepReport {
   public void save(List<PassOutcome> outcomes) throws CommandException {
     outcomes.forEach(results::put);
     directory.write(sweep(false, List.of(), null));
-  }
-
-  /** Sets the cycles in which the passes wrote at the same time. */
-  public void setSimultaneous(List<Map<Pass, Block>> cycles) {
-    results.setSimultaneous(cycles);
   }
 
   /** Adds passes that have ended, or were cut short. */

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -30,15 +29,8 @@ final class SweepResults {
   /** By the name of the pass, then by round. */
   private final Map<String, Map<Integer, PassOutcome>> passes = new LinkedHashMap<>();
 
-  /** Cycles in which the passes wrote at the same time. They count only in the {@link #ratios}. */
-  private List<Map<Pass, Block>> simultaneous = List.of();
-
   SweepResults(SweepSettings settings) {
     this.settings = settings;
-  }
-
-  void setSimultaneous(List<Map<Pass, Block>> cycles) {
-    simultaneous = cycles;
   }
 
   /** Adds a pass, or replaces what its earlier blocks had measured. */
@@ -99,8 +91,6 @@ final class SweepResults {
         for (var to : byQuorum.tailMap(from.getKey(), false).entrySet()) {
           PairedBlocks blocks = pair(from.getValue(), to.getValue());
           if (blocks.isComparable()) {
-            PairedBlocks atOnce = new PairedBlocks();
-            atOnce.add(simultaneous(load, from.getKey()), simultaneous(load, to.getKey()));
             ratios.add(
                 new QuorumRatios(
                     load,
@@ -111,17 +101,12 @@ final class SweepResults {
                     blocks.ofLatency(Statistic.P95),
                     blocks.ofLatency(Statistic.P99),
                     load == Sweep.Load.OPEN ? null : blocks.ofThroughput(),
-                    atOnce.isComparable() ? atOnce.ofLatency(Statistic.P50) : null));
+                    /* simultaneousP50= */ null));
           }
         }
       }
     }
     return ratios;
-  }
-
-  private List<Block> simultaneous(Sweep.Load load, int quorum) {
-    Pass pass = new Pass(load, Sweep.Delay.INJECTED, quorum, 1, 1);
-    return simultaneous.stream().flatMap(cycle -> Stream.ofNullable(cycle.get(pass))).toList();
   }
 
   private static PairedBlocks pair(Map<Integer, PassOutcome> from, Map<Integer, PassOutcome> to) {
