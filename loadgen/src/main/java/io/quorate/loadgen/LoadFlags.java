@@ -59,7 +59,7 @@ final class LoadFlags {
       names = "--warmup-limit",
       paramLabel = "TIME",
       description =
-          "warm-up before each load; the sweep's first takes four times as long; 0s: none (default and at most 5s, with --quick 500ms; with --lab-experiment 500ms, after a first of 12s, or with --url until the rate is steady)")
+          "warm-up before each load; the sweep's first takes four times as long; 0s: none (default and at most 5s, with --quick 500ms; with --lab-experiment 500ms, after a first that lasts until the rate is steady)")
   private @Nullable String warmupLimit;
 
   @Option(

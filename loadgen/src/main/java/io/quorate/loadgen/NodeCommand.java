@@ -14,7 +14,7 @@ public final class NodeCommand {
   public static final String NODE_MAIN = "io.quorate.node.Main";
 
   /** Main class of several nodes in one JVM, also by name only. */
-  private static final String SHARED_PROCESS_MAIN = "io.quorate.node.SharedProcessMain";
+  static final String SHARED_PROCESS_MAIN = "io.quorate.node.SharedProcessMain";
 
   /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";

@@ -43,6 +43,7 @@ public final class FakeNodeMain {
       }
     }
     System.out.println("it is listening on " + node.url());
+    System.out.println("NODE_ID is " + System.getenv("NODE_ID"));
     System.out.println("MIN_DELAY_MS is " + System.getenv("MIN_DELAY_MS"));
     System.out.println("MAX_DELAY_MS is " + System.getenv("MAX_DELAY_MS"));
     System.out.println("DATA_DIR is " + System.getenv("DATA_DIR"));

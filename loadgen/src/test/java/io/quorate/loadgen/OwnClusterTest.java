@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands that start their own nodes, here fake ones. */
+/** Commands that start their own nodes. Those with a process of their own are fake ones. */
 @Tag("slow")
 final class OwnClusterTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -53,8 +53,10 @@ final class OwnClusterTest {
     assertThat(printed()).contains("starting a leader and 2 followers", "proof: converged");
     assertThat(status).isZero();
     assertThat(Files.readString(directory.resolve("sweep.json"))).contains("\"complete\" : true");
-    assertThat(directory.resolve("report.html")).isNotEmptyFile();
-    assertThat(directory.resolve("nodes/leader.log")).isNotEmptyFile();
+    assertThat(directory.resolve("report.html"))
+        .content()
+        .contains("all nodes share one process", "follower-2");
+    assertThat(directory.resolve("nodes/cluster.log")).isNotEmptyFile();
   }
 
   @ParameterizedTest
@@ -73,17 +75,19 @@ final class OwnClusterTest {
             "--writes=1",
             "--warmup-limit=0s",
             "--connections=1",
+            "--data-dir=" + directory,
             flag,
             given,
             "--out",
             "" + directory);
     assertThat(status).as(printed()).isZero();
-    assertThat(Files.readString(directory.resolve("nodes/leader.log")))
-        .contains("MIN_DELAY_MS is " + min, "MAX_DELAY_MS is " + max);
+    assertThat(Files.readString(directory.resolve("nodes/node-0.log")))
+        .contains("NODE_ID is leader", "MIN_DELAY_MS is " + min, "MAX_DELAY_MS is " + max);
+    assertThat(directory.resolve("report.html")).content().doesNotContain("one process");
   }
 
   @Test
-  void sweepEndsAndKeepsItsResultsWhenANodeDies() throws IOException {
+  void sweepEndsAndKeepsItsResultsWhenItsClusterDies() throws IOException {
     CompletableFuture<Integer> sweep =
         CompletableFuture.supplyAsync(
             () ->
@@ -99,7 +103,7 @@ final class OwnClusterTest {
     await().atMost(LIMIT).until(() -> Files.exists(directory.resolve("light-w1-write.hgrm")));
     youngestChild().destroyForcibly();
     assertThat(sweep.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(1);
-    assertThat(printed()).contains("incomplete: leader ended with status 137");
+    assertThat(printed()).contains("incomplete: the cluster's process ended with status 137");
     assertThat(Files.readString(directory.resolve("sweep.json")))
         .contains("\"complete\" : false", "\"light\"");
   }

@@ -87,9 +87,9 @@ final class SweepCommandTest {
   void quorateUrlNamesTheClusterOfDriveButNotOfSweep() {
     commands.variables.put("QUORATE_URL", commands.first.url().toString());
     commands.first.forwardsTo = leader;
-    assertThat(commands.run(List.of("--json", "--followers=1", "--out=" + directory)))
-        .as("its own nodes cannot start")
-        .isOne();
+    List<String> sweep =
+        List.of("--json", "--followers=1", "--data-dir=" + directory, "--out=" + directory);
+    assertThat(commands.run(sweep)).as("its own nodes cannot start").isOne();
     assertThat(commands.errors()).contains("ignoring QUORATE_URL");
     assertThat(leader.writes.get()).isZero();
 

@@ -165,8 +165,10 @@ final class SweepIT {
   @Test
   void nodesExitWhenTheirSweepIsKilled() throws Exception {
     Process sweep = JarRun.start(Jars.LOADGEN, Redirect.DISCARD, "--followers=2", "--out=" + out);
-    Eventually.asserted(() -> assertThat(sweep.descendants()).hasSize(3));
+    Eventually.asserted(
+        () -> assertThat(out.resolve("nodes/cluster.log")).content().contains("leading"));
     List<ProcessHandle> children = sweep.descendants().toList();
+    assertThat(children).hasSize(1);
 
     sweep.destroyForcibly();
 
@@ -188,7 +190,7 @@ final class SweepIT {
             "--out=" + results);
     Eventually.asserted(() -> assertThat(Files.readString(printed)).contains("light: block"));
     List<ProcessHandle> children = sweep.descendants().toList();
-    assertThat(children).hasSize(3);
+    assertThat(children).hasSize(1);
 
     assertThat(sweep.supportsNormalTermination()).isTrue();
     sweep.destroy();
