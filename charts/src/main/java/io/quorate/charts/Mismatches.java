@@ -22,4 +22,11 @@ public record Mismatches(int quorum, int keys, List<Follower> followers) {
   public Mismatches {
     followers = List.copyOf(followers);
   }
+
+  /** Whether followers were compared, and every count is known to be 0. */
+  public static boolean areAllZero(List<Mismatches> quorums) {
+    List<Follower> all = quorums.stream().flatMap(quorum -> quorum.followers().stream()).toList();
+    return !all.isEmpty()
+        && all.stream().allMatch(each -> each.equals(new Follower(each.follower(), 0, 0)));
+  }
 }

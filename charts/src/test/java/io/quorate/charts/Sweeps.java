@@ -34,6 +34,22 @@ public final class Sweeps {
     return sweep(settings(Sweep.Mode.CLOSED), results, true, proof());
   }
 
+  /** As the lab's experiment: only the loaded passes. */
+  public static Sweep loaded() {
+    Sweep sweep = complete();
+    return with(
+        sweep,
+        Map.of(
+            "results", sweep.of(Sweep.Load.LOADED, Sweep.Delay.INJECTED, Sweep.Operation.WRITE)));
+  }
+
+  /** A copy with another value for one field of its settings or its machine. */
+  public static Sweep withField(Sweep sweep, String part, String field, Object value) {
+    ObjectNode json = Json.MAPPER.valueToTree(sweep);
+    json.withObjectProperty(part).putPOJO(field, value);
+    return Json.MAPPER.convertValue(json, Sweep.class);
+  }
+
   /** Open loop with reads, and a rate that was not reached at the greatest quorum. */
   public static Sweep open() {
     List<Sweep.Result> results = new ArrayList<>();

@@ -374,7 +374,11 @@ final class SweepCommandTest {
 
     assertThat(printed())
         .containsPattern("(?s)further follower costs.*p95.*proof: converged.*report: ")
-        .doesNotContain("p99.9", "250 of 250");
+        .contains(
+            "delay: the part of the mean",
+            "mismatches: none",
+            "chart: " + directory.resolve("out/cost.png"))
+        .doesNotContain("p99.9", "250 of 250", "predicted", "0 -> 0");
     Sweep sweep = SweepFile.read(directory.resolve("out/sweep.json"));
     assertThat(sweep.results())
         .hasSize(2)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 final class SweepOnTerminalTest {
   private static final Path SCRIPT = Path.of("/usr/bin/script");
-  private static final int COLUMNS = 44;
+  private static final int COLUMNS = 40;
 
   @AutoClose private final Commands commands = new Commands();
   @TempDir private Path directory = Path.of("");
@@ -35,13 +35,13 @@ final class SweepOnTerminalTest {
     assertThat(printed)
         .containsSubsequence("[--", "mean", "p95", "not confirmed: ", "proof: converged")
         .doesNotContain("p99", "100 of 100")
-        .endsWith("report: out/report.html\r\n");
+        .endsWith("chart: out/cost.png\r\nreport: out/report.html\r\n");
   }
 
   @Test
   void verboseOutputHasEveryPassAndNoBar() throws Exception {
     assertThat(sweep("--verbose"))
-        .contains("100 of 100", "p99.9 ms", "results in out")
+        .contains("100 of 100", "p99.9 ms", "chart: out/cost.png", "results in out")
         .doesNotContain("[--", "p95");
   }
 

@@ -150,13 +150,17 @@ final class ComparisonPictures {
         height);
   }
 
+  /** A comparison has no report, so its charts carry the settings of both runs. */
   private List<String> caption(String description, List<Curve> curves) {
-    List<String> lines = new ArrayList<>();
-    for (String line : Caption.of(description, curves, a)) {
-      lines.add(lines.isEmpty() ? line : "A: " + line);
-    }
-    List<String> others = Caption.of(description, curves, b);
-    others.subList(1, others.size()).forEach(line -> lines.add("B: " + line));
+    List<String> lines = new ArrayList<>(List.of(Caption.withMarks(description, curves)));
+    describe(a).forEach(line -> lines.add("A: " + line));
+    describe(b).forEach(line -> lines.add("B: " + line));
+    return lines;
+  }
+
+  private static List<String> describe(Sweep sweep) {
+    List<String> lines = new ArrayList<>(List.of(Caption.settings(sweep), Caption.machine(sweep)));
+    lines.addAll(Caption.warnings(sweep));
     return lines;
   }
 

@@ -2,18 +2,11 @@ package io.quorate.charts.draw;
 
 import io.quorate.command.SavedFile;
 import java.awt.Font;
-import java.awt.Graphics2D;
 import java.awt.Paint;
 import java.awt.Rectangle;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import javax.imageio.ImageIO;
-import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.LegendItemCollection;
 import org.jfree.chart.plot.Plot;
@@ -30,7 +23,7 @@ import org.jfree.chart.ui.RectangleInsets;
  * @param name base name of the chart's files, without the extension
  * @param title a short title
  * @param subtitle load and mode
- * @param caption what the chart shows, then the run's settings, then each warning
+ * @param caption what the chart shows, then each warning
  * @param height of the chart without its caption
  */
 public record Picture(
@@ -41,10 +34,8 @@ public record Picture(
     Plot plot,
     LegendItemCollection legend,
     int height) {
-  private static final int PNG_SCALE = 2;
   private static final int MARGIN = 14;
   private static final int CAPTION_LINE = 17;
-  private static final Pattern WORDS = Pattern.compile(" ");
 
   /**
    * Leaves space for a wider substitute font, in case the viewer does not fit the text to its
@@ -78,19 +69,9 @@ public record Picture(
   /** The PNG with its caption, at twice the size, in light colours. */
   public byte[] png() throws IOException {
     List<String> lines = captionLines();
-    BufferedImage image =
-        new BufferedImage(
-            PNG_SCALE * Style.WIDTH, PNG_SCALE * height(lines), BufferedImage.TYPE_INT_RGB);
-    Graphics2D graphics = image.createGraphics();
-    graphics.scale(PNG_SCALE, PNG_SCALE);
     TextUtils.setUseDrawRotatedStringWorkaround(false);
-    chart(lines).draw(graphics, new Rectangle(Style.WIDTH, height(lines)));
-    graphics.dispose();
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (MemoryCacheImageOutputStream output = new MemoryCacheImageOutputStream(bytes)) {
-      ImageIO.write(image, "png", output);
-    }
-    return bytes.toByteArray();
+    Rectangle area = new Rectangle(Style.WIDTH, height(lines));
+    return Png.of(area.width, area.height, graphics -> chart(lines).draw(graphics, area));
   }
 
   private int height(List<String> lines) {
@@ -134,20 +115,7 @@ public record Picture(
 
   /** The caption cut between words into lines that fit the picture. */
   private List<String> captionLines() {
-    List<String> lines = new ArrayList<>();
-    for (String paragraph : caption) {
-      StringBuilder line = new StringBuilder();
-      for (String word : WORDS.splitAsStream(paragraph).toList()) {
-        String longer = line.isEmpty() ? word : line + " " + word;
-        if (BundledFont.width(longer, Style.CAPTION_SIZE) > CAPTION_WIDTH && !line.isEmpty()) {
-          lines.add(line.toString());
-          line = new StringBuilder(word);
-        } else {
-          line = new StringBuilder(longer);
-        }
-      }
-      lines.add(line.toString());
-    }
-    return lines;
+    return Lines.wrap(
+        caption, line -> BundledFont.width(line, Style.CAPTION_SIZE) <= CAPTION_WIDTH);
   }
 }

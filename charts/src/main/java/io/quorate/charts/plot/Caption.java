@@ -14,39 +14,40 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The caption of every chart: the run that it shows, and any warnings. */
+/** The texts around every chart: its load, what it shows, and any warnings. */
 public final class Caption {
-  private static final String HOLLOW =
-      "Hollow: fewer than 10 samples lie beyond the percentile; unreliable.";
+  private static final String HOLLOW = "Hollow: fewer than 10 samples beyond; unreliable.";
 
   private Caption() {}
 
-  /** What the chart shows, what its marks mean, the run's settings, and each warning. */
+  /** What the chart shows, what its marks mean, and each warning. */
   public static List<String> of(String description, List<Curve> curves, Sweep sweep) {
-    List<String> lines = new ArrayList<>();
-    StringBuilder first = new StringBuilder(description);
-    if (Curve.anySpread(curves, Curve.Spread.Kind.CONFIDENCE)) {
-      first.append(" Bars: 95 % confidence intervals.");
-    }
-    if (Curve.anySpread(curves, Curve.Spread.Kind.ROUNDS)
-        || Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
-      first.append(" Bars: range of the rounds.");
-    }
-    if (Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
-      first.append(" Dotted bars: fewer than 10 samples beyond in each round; unreliable.");
-    }
-    if (Curve.anyFew(curves)) {
-      first.append(' ').append(HOLLOW);
-    }
-    lines.add(first.toString());
-    lines.add(settings(sweep));
-    lines.add(machine(sweep));
+    List<String> lines = new ArrayList<>(List.of(withMarks(description, curves)));
     lines.addAll(warnings(sweep));
     return lines;
   }
 
+  /** The description, followed by what the bars and marks of these curves mean. */
+  public static String withMarks(String description, List<Curve> curves) {
+    StringBuilder text = new StringBuilder(description);
+    if (Curve.anySpread(curves, Curve.Spread.Kind.CONFIDENCE)) {
+      text.append(" Bars: 95 % confidence intervals.");
+    }
+    if (Curve.anySpread(curves, Curve.Spread.Kind.ROUNDS)
+        || Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
+      text.append(" Bars: range of the rounds.");
+    }
+    if (Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
+      text.append(" Dotted bars: fewer than 10 samples beyond in each round.");
+    }
+    if (Curve.anyFew(curves)) {
+      text.append(' ').append(HOLLOW);
+    }
+    return text.toString();
+  }
+
   /** The settings of the run in one sentence, its mode first. */
-  static String settings(Sweep sweep) {
+  public static String settings(Sweep sweep) {
     Sweep.Settings settings = sweep.settings();
     return String.format(
         Locale.ROOT,
@@ -158,7 +159,8 @@ public final class Caption {
             : "");
   }
 
-  static String machine(Sweep sweep) {
+  /** When and where the run took place, in one sentence. */
+  public static String machine(Sweep sweep) {
     Sweep.Machine machine = sweep.machine();
     return String.format(
         Locale.ROOT,
@@ -171,9 +173,13 @@ public final class Caption {
         machine.loadgen());
   }
 
-  /** Load and mode for the line under a chart's title, with a warning if the sweep is partial. */
-  static String subtitle(Sweep sweep, Sweep.Result result) {
-    return load(result) + (sweep.complete() ? "" : " (PARTIAL RUN)");
+  /** Load and delay for the line under a chart's title, with a warning if the sweep is partial. */
+  public static String subtitle(Sweep sweep, Sweep.Result result) {
+    Topology topology = sweep.settings().topology();
+    boolean delayed = result.delay() == Sweep.Delay.INJECTED && topology.maxMs() > 0;
+    return load(result)
+        + (delayed ? "; injected delay " + topology.describe() : "; no injected delay")
+        + (sweep.complete() ? "" : " (PARTIAL RUN)");
   }
 
   /** Load and mode of one result, for the heading of a chart or a table. */

@@ -60,9 +60,8 @@ public final class DistributionPictures {
         "Distribution of the write latency: measured and predicted",
         Caption.subtitle(sweep, first),
         Caption.of(
-            "Share of the writes acknowledged within each time, one panel a quorum. The distance "
-                + "between the curves, from left to right, is the residual. The axis ends at the "
-                + "highest p99; the tail is in the percentile spectrum."
+            "Share of the writes acknowledged within each time. The horizontal distance between the "
+                + "curves is the residual. The axis ends at the highest p99."
                 + Caption.leftOut(results),
             List.of(),
             sweep),
@@ -121,8 +120,8 @@ public final class DistributionPictures {
         Caption.capitalize(operation) + " latency by percentile, each write quorum",
         Caption.subtitle(sweep, first),
         Caption.of(
-            "Latency that a share of the requests did not exceed; each step to the right leaves "
-                + "a tenth. Marks at 50, 90, 99, 99.9 ... %. Dotted: fewer than 10 samples beyond.",
+            "Latency that a share of the requests did not exceed. Marks at 50, 90, 99, 99.9 ... %. "
+                + "Dotted: fewer than 10 samples beyond.",
             legend, sweep),
         panel,
         CurvePanel.legend(legend),

@@ -13,7 +13,6 @@ import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 import org.jfree.chart.plot.Plot;
@@ -50,11 +49,8 @@ public final class QuorumPictures {
     String operation = EnumNames.of(first.operation());
     String description =
         predicted
-            ? "Solid: measured %s latency. Dashed with crosses: what order statistics predict "
-                + "from "
-                + sweep.settings().topology().predictionBasis()
-                + " alone; the gap between the two is the residual."
-            : "Measured %s latency. Nothing is predicted for it: queueing is part of it.";
+            ? "Dashed: predicted from " + sweep.settings().topology().predictionBasis() + " alone."
+            : "Measured " + operation + " latency, from the client's view.";
     String leftOut = Caption.leftOut(results);
     return new Picture(
         "latency-" + EnumNames.of(first.load()) + (operation.equals("write") ? "" : "-read"),
@@ -62,7 +58,7 @@ public final class QuorumPictures {
             + " latency against write quorum"
             + (predicted ? ": measured and predicted" : ""),
         Caption.subtitle(sweep, first),
-        Caption.of(String.format(Locale.ROOT, description, operation) + leftOut, curves, sweep),
+        Caption.of(description + leftOut, curves, sweep),
         panel(curves, quorumAxis(results), operation + " latency (ms)", null),
         CurvePanel.legend(curves),
         predicted ? HEIGHT + 60 : HEIGHT);
@@ -138,12 +134,8 @@ public final class QuorumPictures {
       plot = CurvePanel.of(raw, quorums, scale("residual (ms)", bottom, top), "raw");
     }
     String description =
-        "Measured minus predicted, figure by figure: what the software, the machine and the "
-            + "queueing cost. "
-            + (baseline
-                ? "Below: what is left after also subtracting the same figure of the same load "
-                    + "without delay."
-                : "No baseline without delay was measured.");
+        "What the software, the machine and queueing cost."
+            + (baseline ? " Below: also minus the same load without delay." : "");
     return new Picture(
         "residual-" + EnumNames.of(first.load()),
         "Residual against write quorum: measured minus predicted",

@@ -25,7 +25,7 @@ public final class ZonePicture {
     List<Curve> curves = new ArrayList<>(curves(sweep, plain, "w alone", 0));
     curves.addAll(curves(sweep, costs.stream().map(ZoneCost::zoned).toList(), "zones=2", 1));
     String description =
-        "With zones=2, a write waits for w followers, and until two zones have it. Dashed with crosses: predicted from "
+        "With zones=2, a write also waits until two zones have it. Dashed: predicted from "
             + sweep.settings().topology().predictionBasis()
             + " alone.";
     return new Picture(

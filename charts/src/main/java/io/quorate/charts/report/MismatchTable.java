@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The page's table of mismatches: a row for each follower, and a column for each quorum. */
+/**
+ * The page's table of mismatches: a row for each follower, and a column for each quorum. A sentence
+ * replaces a table of zeros.
+ */
 final class MismatchTable {
   private static final String UNKNOWN = "?";
 
@@ -21,9 +24,19 @@ final class MismatchTable {
       return;
     }
     int keys = quorums.stream().mapToInt(Mismatches::keys).max().orElseThrow();
+    List<String> names = all.stream().map(Mismatches.Follower::follower).distinct().toList();
+    if (Mismatches.areAllZero(quorums)) {
+      html.element(
+          "p",
+          "No mismatches: at every w, "
+              + Numbers.count(names.size(), "follower")
+              + " had the leader's value in all "
+              + Numbers.count(keys, "key")
+              + ", both right after the writes and after settling.");
+      return;
+    }
     html.element("h3", "Mismatches: right after the writes → after settling");
-    Table<String> table =
-        new Table<>(all.stream().map(Mismatches.Follower::follower).distinct().toList());
+    Table<String> table = new Table<>(names);
     table.column("follower", name -> name);
     quorums.forEach(quorum -> table.cells("w=" + quorum.quorum(), name -> cell(quorum, name)));
     html.table(table, "class", "compact");

@@ -4,6 +4,7 @@ import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.draw.DrawingSvg;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.StalenessPrediction;
@@ -20,8 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The upper part of the page: one sentence, and one chart for each question. */
 final class Overview {
@@ -33,23 +32,6 @@ final class Overview {
   Overview(Html html, Sweep sweep) {
     this.html = html;
     this.sweep = sweep;
-  }
-
-  /** The median and the mean as a file of their own; null if there are none. */
-  static @Nullable String standaloneSvg(Sweep sweep) {
-    return Pictures.lightestWrites(sweep).isEmpty()
-        ? null
-        : OverviewChart.standalone("Median and mean latency by write quorum", headline(sweep));
-  }
-
-  /** The median and the mean, on one scale. */
-  private static List<OverviewChart> headline(Sweep sweep) {
-    List<OverviewChart.Column> median = latency(sweep, Statistic.P50);
-    List<OverviewChart.Column> mean = latency(sweep, Statistic.MEAN);
-    double top = OverviewChart.top(Stream.concat(median.stream(), mean.stream()).toList());
-    return List.of(
-        new OverviewChart("Median, ms", median, Numbers::brief, top),
-        new OverviewChart("Mean, ms", mean, Numbers::brief, top));
   }
 
   void write() {
@@ -65,19 +47,21 @@ final class Overview {
     html.element("p", context(), "class", "lead");
     List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
     List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
-    List<OverviewChart> headline = headline(sweep);
     Explanation.of(sweep).ifPresent(text -> html.element("p", text));
     html.open("div", "class", "questions");
-    figure(
-        headline.get(0),
-        "Half of the writes take less. The prediction knows only "
-            + sweep.settings().topology().predictionBasis()
-            + ".",
-        overlap("median", Overlaps.sentence(sweep, Statistic.P50)));
-    figure(
-        headline.get(1),
-        "The average, which a few slow writes raise.",
-        overlap("mean", Overlaps.sentence(sweep, Statistic.MEAN)));
+    if (!writes.isEmpty()) {
+      CostPicture cost = new CostPicture(sweep);
+      figure(
+          "Median, ms",
+          DrawingSvg.forPage(cost.median(), "Median latency by write quorum"),
+          "Half of the writes take less. " + cost.theory(),
+          overlap("median", Overlaps.sentence(sweep, Statistic.P50)));
+      figure(
+          "Mean, ms",
+          DrawingSvg.forPage(cost.mean(), "Mean latency by write quorum"),
+          "The average, which a few slow writes raise.",
+          overlap("mean", Overlaps.sentence(sweep, Statistic.MEAN)));
+    }
     figure(
         chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
         "One write in twenty takes longer." + caveat(writes, Statistic.P95),
@@ -118,12 +102,12 @@ final class Overview {
     String pairing =
         sweep.ratios().isEmpty()
             ? ""
-            : " The quorums took turns and are compared turn by turn, so they can differ although their bars overlap.";
+            : " The quorums took turns and are compared turn by turn, so they can differ although their whiskers overlap.";
     return "Injected delay: "
         + Caption.network(sweep.settings().topology())
         + "."
         + (writes.isEmpty() ? "" : " " + Caption.capitalize(Caption.load(writes.get(0))) + ".")
-        + (intervals ? " Bars and ± show 95 % confidence intervals." + pairing : "");
+        + (intervals ? " Whiskers and ± show 95 % confidence intervals." + pairing : "");
   }
 
   private static OverviewChart chart(
@@ -132,10 +116,13 @@ final class Overview {
   }
 
   private void figure(OverviewChart chart, String caption, Optional<String> caveat) {
-    if (chart.columns().isEmpty()) {
-      return;
+    if (!chart.columns().isEmpty()) {
+      figure(chart.title(), chart.svg(), caption, caveat);
     }
-    html.open("figure", "class", "question").element("h2", chart.title()).raw(chart.svg());
+  }
+
+  private void figure(String title, String svg, String caption, Optional<String> caveat) {
+    html.open("figure", "class", "question").element("h2", title).raw(svg);
     html.open("figcaption").text(caption);
     caveat.ifPresent(sentence -> html.text(" ").element("strong", sentence));
     html.close("figcaption").close("figure");

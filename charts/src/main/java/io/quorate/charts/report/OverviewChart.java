@@ -9,7 +9,7 @@ import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One figure for each quorum, measured and predicted, with its number beside it: readable on a
+ * One figure for each quorum, measured and in theory, with its number beside it: readable on a
  * phone and from the back row, without a script.
  */
 final class OverviewChart {
@@ -18,7 +18,6 @@ final class OverviewChart {
   private static final int HEIGHT = 229;
   private static final int TOP = 26;
   private static final int BASELINE_Y = HEIGHT - 40;
-  private static final int HEADING = 24;
   private static final int GAP = 20;
 
   /** Leaves space for the labels beside the outermost marks. */
@@ -27,14 +26,7 @@ final class OverviewChart {
   /** From a mark to its label, which clears the bar of the confidence interval. */
   private static final int LABEL_DISTANCE = 7;
 
-  /** Colours that {@code report.css} has, for a picture without a page. */
-  private static final String STYLE =
-      "svg{--paper:#fff;--ink:#222;--faint:#5b5b5b;--line:#d9d9d9;--measured:#0072b2;"
-          + "--predicted:#b34700;background:var(--paper)}"
-          + "@media (prefers-color-scheme:dark){svg{--paper:#181a1b;--ink:#e6e6e6;--faint:#a8a8a8;"
-          + "--line:#44484b;--measured:#63b7ea;--predicted:#f0a35e}}";
-
-  /** The CSS rules of the chart, both standalone and on the page. */
+  /** The CSS rules of the chart. */
   static final String RULES =
       ".story text{font:12px 'Liberation Sans',Arimo,Arial,Helvetica,sans-serif;"
           + "text-anchor:middle;fill:var(--ink)}"
@@ -51,7 +43,6 @@ final class OverviewChart {
           + ".story polyline.predicted{fill:none;stroke-dasharray:6 4}"
           + ".story path.interval{stroke:var(--measured);stroke-width:1.2;fill:none}"
           + ".story text.margin{fill:var(--faint);font-size:10px}"
-          + ".story text.heading{font-size:15px;font-weight:bold;text-anchor:start}"
           + ".story .ground{stroke:var(--line)}";
 
   /**
@@ -109,34 +100,14 @@ final class OverviewChart {
 
   /** The chart for a page that has the styles. */
   String svg() {
-    return open(title + " by write quorum", WIDTH, HEIGHT, "") + content() + "</svg>";
-  }
-
-  /** Charts side by side, as a file of their own. */
-  static String standalone(String title, List<OverviewChart> charts) {
-    int width = charts.size() * (WIDTH + GAP) - GAP;
-    StringBuilder file =
-        new StringBuilder(open(title, width, HEIGHT + HEADING, " width=\"" + width + "\""));
-    file.append("<style>").append(STYLE).append(RULES).append("</style>");
-    for (int at = 0; at < charts.size(); at++) {
-      file.append("<g transform=\"translate(" + at * (WIDTH + GAP) + " " + HEADING + ")\">");
-      file.append(
-          new Html()
-              .element("text", charts.get(at).title, "class", "heading", "x", "4", "y", "-7"));
-      file.append(charts.get(at).content()).append("</g>");
-    }
-    return file.append("</svg>").toString();
-  }
-
-  private static String open(String title, int width, int height, String attributes) {
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"story\" role=\"img\" viewBox=\"0 0 "
-        + width
+        + WIDTH
         + " "
-        + height
-        + "\""
-        + attributes
-        + ">"
-        + new Html().element("title", title);
+        + HEIGHT
+        + "\">"
+        + new Html().element("title", title + " by write quorum")
+        + content()
+        + "</svg>";
   }
 
   private String content() {
@@ -144,7 +115,7 @@ final class OverviewChart {
     boolean predicted = columns.stream().anyMatch(column -> column.predicted() != null);
     add("<text class=\"legend measured\" x=\"4\" y=\"13\">● measured</text>");
     if (predicted) {
-      add("<text class=\"legend predicted\" x=\"92\" y=\"13\">◇ predicted</text>");
+      add("<text class=\"legend predicted\" x=\"92\" y=\"13\">◇ theory</text>");
     }
     add(
         "<line class=\"ground\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>",
@@ -195,7 +166,7 @@ final class OverviewChart {
       above = measuredY <= predictedY;
       add(
           "<path class=\"predicted\" d=\"M%.1f %.1fl5 5l-5 5l-5 -5z\"><title>%s</title></path>",
-          x, predictedY - 5, formatter.apply(predicted) + " predicted");
+          x, predictedY - 5, formatter.apply(predicted) + " in theory");
       double labelY = above ? predictedY + 18 : predictedY - 10;
       if (labelY < BASELINE_Y - 2) {
         add(

@@ -1,9 +1,11 @@
 package io.quorate.charts.report;
 
 import io.quorate.charts.Sweep;
+import io.quorate.charts.draw.Drawing;
+import io.quorate.charts.draw.DrawingPng;
+import io.quorate.charts.draw.DrawingSvg;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.file.SweepFile;
-import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import io.quorate.command.SavedFile;
 import java.io.IOException;
@@ -21,10 +23,10 @@ public final class Report {
   /** The same for the zone results, if there are any. */
   private static final String ZONE_SUMMARY = "summary-zones.csv";
 
-  /** The median of each quorum, measured and predicted, in the directory of a run. */
+  /** The {@link CostPicture}, in the directory of a run. */
   public static final String COST = "cost.svg";
 
-  /** The same figures with axes and settings, for documents that take no SVG. */
+  /** The same picture, for documents that take no SVG. */
   public static final String COST_PNG = "cost.png";
 
   private Report() {}
@@ -45,9 +47,9 @@ public final class Report {
       SavedFile.write(directory.resolve(ZONE_SUMMARY), SummaryCsv.of(sweep.acrossZones()));
     }
 
-    String cost = Overview.standaloneSvg(sweep);
+    Drawing cost = Pictures.lightestWrites(sweep).isEmpty() ? null : new CostPicture(sweep).whole();
     if (cost != null) {
-      SavedFile.write(directory.resolve(COST), cost);
+      SavedFile.write(directory.resolve(COST), DrawingSvg.standalone(cost, CostPicture.TITLE));
     }
     List<Picture> pictures;
     try {
@@ -62,7 +64,7 @@ public final class Report {
     }
     SavedFile.write(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
     if (cost != null) {
-      SavedFile.write(directory.resolve(COST_PNG), CostPicture.of(sweep).png());
+      SavedFile.write(directory.resolve(COST_PNG), DrawingPng.of(cost));
     }
     for (Picture picture : pictures) {
       picture.write(directory);

@@ -5,6 +5,7 @@ import io.quorate.charts.Numbers;
 import io.quorate.charts.Reordering;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.draw.DrawingSvg;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
 import io.quorate.charts.model.ZoneCost;
@@ -23,7 +24,7 @@ import java.util.Locale;
 /** The one page that shows a sweep: no script, and nothing fetched from anywhere. */
 final class ReportPage {
   private static final String STYLE =
-      Resources.text(Sweep.class, "report.css") + OverviewChart.RULES;
+      Resources.text(Sweep.class, "report.css") + OverviewChart.RULES + DrawingSvg.DARK_RULES;
 
   private final Html html;
   private final Sweep sweep;
@@ -65,7 +66,7 @@ final class ReportPage {
     html.element(
         "h1",
         audit == null
-            ? "What each write quorum costs"
+            ? CostPicture.TITLE
             : audit.store()
                 + (sweep.hasOnlyVerdicts() ? ": verdicts" : ": what each write quorum costs"));
     html.element("p", title, "class", "lead");

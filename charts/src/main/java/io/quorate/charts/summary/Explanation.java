@@ -14,9 +14,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Two sentences on why latency rises with the quorum: the model, and how well the run fits it. */
+/**
+ * Why latency rises with the quorum: the model, how well the run fits it, and what else it cost.
+ */
 public final class Explanation {
 
   /** By which share the measured rise may differ from the predicted one, and still fit. */
@@ -49,7 +50,7 @@ public final class Explanation {
         String.format(
             Locale.ROOT,
             "A leader that sends a write to all %d followers at once, and responds after w acknowledgements, waits for the w-th fastest follower."
-                + " %s, so the mean should be %s ms at w=%d and %s ms at w=%d; this run measured %s and %s ms%s.",
+                + " %s, so in theory that wait has a mean of %s ms at w=%d and %s ms at w=%d; this run measured %s and %s ms%s",
             topology.followers(),
             cause(topology.untilAcknowledged()),
             Numbers.briefMs(first.predictedUs()),
@@ -58,7 +59,7 @@ public final class Explanation {
             last.quorum(),
             Numbers.briefMs(first.measuredUs()),
             Numbers.briefMs(last.measuredUs()),
-            fit(first, last, sweep.audit())));
+            fit(first, last, sweep)));
   }
 
   private static String cause(Topology links) {
@@ -77,21 +78,16 @@ public final class Explanation {
         Numbers.brief(rangeMs / (links.followers() + 1)));
   }
 
-  private static String fit(Mean first, Mean last, @Nullable Audit audit) {
+  /** The end of the sentence that names the measured means, and a sentence on the rest. */
+  private static String fit(Mean first, Mean last, Sweep sweep) {
+    Audit audit = sweep.audit();
     Audit.Verdict concurrency = audit == null ? null : audit.concurrency();
     if (concurrency != null && QUEUES.contains(concurrency.finding())) {
-      return ". A lone write is faster than one under load, so writes wait in a queue, such as a thread pool's or a lock's";
+      return ". A lone write is faster than one under load, so writes wait in a queue, such as a thread pool's or a lock's.";
     }
     double predictedRise = last.predictedUs() - first.predictedUs();
     double measuredRise = last.measuredUs() - first.measuredUs();
-    if (Math.abs(measuredRise - predictedRise) > TOLERANCE * predictedRise) {
-      return ", which the delays alone do not explain";
-    }
-    if (first.measuredUs() <= first.predictedUs() || last.measuredUs() <= last.predictedUs()) {
-      return "";
-    }
-    return audit == null
-        ? ", including the time to send and process the requests"
-        : ". The rest is the store's own work, or time in its queues, such as a thread pool's";
+    boolean fits = Math.abs(measuredRise - predictedRise) <= TOLERANCE * predictedRise;
+    return (fits ? ". " : ", which the delays alone do not explain. ") + Rest.of(sweep).sentence();
   }
 }

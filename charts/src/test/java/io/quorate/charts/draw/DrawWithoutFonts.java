@@ -1,8 +1,8 @@
 package io.quorate.charts.draw;
 
 import io.quorate.charts.Sweeps;
-import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.charts.report.CostPicture;
 import java.awt.Font;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -34,7 +34,7 @@ final class DrawWithoutFonts {
   static void draw(Path file) throws IOException {
     List<Picture> pictures = Pictures.of(Sweeps.complete());
     Files.write(file, pictures.get(0).svg());
-    Files.write(Path.of(file + ".png"), CostPicture.of(Sweeps.complete()).png());
+    Files.write(Path.of(file + ".png"), DrawingPng.of(new CostPicture(Sweeps.complete()).whole()));
     for (Picture picture : pictures) {
       if (picture.png().length == 0) {
         throw new IOException(picture.name() + " has no picture");

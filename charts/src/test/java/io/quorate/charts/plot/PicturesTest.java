@@ -145,20 +145,35 @@ class PicturesTest {
   }
 
   @Test
-  void everyPictureShowsModeUnitsAndSettingsWithinItsBorders() throws Exception {
+  void everyPictureShowsModeAndUnitsWithinItsBordersAndLeavesTheSettingsToTheReport()
+      throws Exception {
     for (Sweep sweep : List.of(Sweeps.complete(), Sweeps.open(), Sweeps.partial())) {
-      String mode = sweep.settings().mode() == Sweep.Mode.OPEN ? "Open loop" : "Closed loop";
+      String mode = sweep.settings().mode() == Sweep.Mode.OPEN ? "open loop" : "closed loop";
       for (Picture picture : Pictures.of(sweep)) {
         SvgFile svg = SvgFile.parse(picture.svg());
         assertThat(svg.textsBeyond()).as(picture.name()).isEmpty();
         assertThat(String.join(" ", svg.texts()))
             .as(picture.name())
-            .contains(mode, "injected delay: 0.1 to 1 ms", "keys: 100", "Java 17.0.15", "seed: -7");
+            .doesNotContain("Java", "seed", "Nothing is predicted");
+        if (!picture.name().equals("completions")) {
+          assertThat(picture.subtitle()).contains(mode, "injected delay 0.1 to 1 ms");
+        }
         assertThat(svg.texts()).anyMatch(text -> text.matches(".*\\((ms|%|1/s)\\)"));
         assertThat(svg.texts().stream().anyMatch(text -> text.startsWith("PARTIAL")))
             .isEqualTo(!sweep.complete());
         assertThat(svg.root().getAttribute("font-family")).endsWith("sans-serif");
         assertThat(picture.svg().length).isLessThan(200_000);
+      }
+    }
+  }
+
+  @Test
+  void captionsWithoutWarningsHaveAtMostTwoLines() throws Exception {
+    for (Sweep sweep : List.of(Sweeps.withStaleness(), Sweeps.withRoundTrip(20))) {
+      for (Picture picture : Pictures.of(sweep)) {
+        int withCaption = SvgFile.parse(picture.svg()).texts().size();
+        int without = SvgFile.parse(picture.svgForPage()).texts().size();
+        assertThat(withCaption - without).as(picture.name()).isBetween(1, 2);
       }
     }
   }

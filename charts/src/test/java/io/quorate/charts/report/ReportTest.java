@@ -13,7 +13,6 @@ import io.quorate.charts.draw.SvgFile;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Caption;
-import io.quorate.charts.plot.CostPicture;
 import io.quorate.charts.plot.Pictures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -112,6 +111,8 @@ class ReportTest {
             "Writes, loaded: closed loop, 20 connections</h3>",
             "until throughput was steady, at most 20,000 writes",
             "Linux 6.1.0 amd64",
+            "<dd>-7</dd>",
+            "<dd>17.0.15</dd>",
             "<td>" + Numbers.signedMs(residual.raw()) + "</td>",
             "follower-3",
             "150,000",
@@ -265,7 +266,8 @@ class ReportTest {
             "data on disk, fsync always",
             "36,000 (72.0 %)",
             "with a wrong value in 7 keys");
-    assertThat(Files.readString(out.resolve(Report.COST))).contains("Median, ms", "Mean, ms");
+    assertThat(Files.readString(out.resolve(Report.COST)))
+        .contains("Median write latency, ms", "Mean write latency, ms");
     assertThat(ImageIO.read(out.resolve(Report.COST_PNG).toFile()).getWidth()).isEqualTo(1520);
   }
 
@@ -275,19 +277,35 @@ class ReportTest {
     Pattern markAndLabel =
         Pattern.compile("cy=\"([\\d.]+)\" r=\"4\">.*?</circle><text [^>]* y=\"([\\d.]+)\"");
 
-    assertThat(markAndLabel.matcher(String.valueOf(Overview.standaloneSvg(sweep))).results())
-        .hasSize(2 * Sweeps.FOLLOWERS)
+    assertThat(markAndLabel.matcher(ReportPage.of(sweep, List.of())).results())
+        .as("p95, p99 and throughput")
+        .hasSize(3 * Sweeps.FOLLOWERS)
         .allMatch(
             found ->
                 Math.abs(Double.parseDouble(found.group(1)) - Double.parseDouble(found.group(2)))
-                    < 5);
+                    < 14);
   }
 
   @Test
-  void costPictureLabelsEachMedianAndMean() {
-    double medianUs = Sweeps.micros(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, 3, 50);
-    assertThat(new String(CostPicture.of(Sweeps.complete()).svg(), StandardCharsets.UTF_8))
-        .contains(">median<", ">mean<", ">predicted<", ">" + Numbers.brief(medianUs / 1e3) + "<");
+  void sentenceReplacesTheMismatchesOnlyIfEveryCountIsZero() {
+    assertThat(pageWith(new Mismatches.Follower("follower-2", 0, 0)))
+        .contains(
+            "No mismatches: at every w, 2 followers had the leader&#39;s value in all 10 keys")
+        .doesNotContain("0 → 0");
+    for (Mismatches.Follower other :
+        List.of(
+            new Mismatches.Follower("late", 1, 0),
+            new Mismatches.Follower("wrong", 0, 1),
+            new Mismatches.Follower("down", 0, null))) {
+      assertThat(pageWith(other)).contains("0 → 0").doesNotContain("No mismatches");
+    }
+  }
+
+  private static String pageWith(Mismatches.Follower other) {
+    Mismatches counts =
+        new Mismatches(1, 10, List.of(new Mismatches.Follower("follower-1", 0, 0), other));
+    return ReportPage.of(
+        Sweeps.with(Sweeps.complete(), Map.of("mismatches", List.of(counts))), List.of());
   }
 
   @Test

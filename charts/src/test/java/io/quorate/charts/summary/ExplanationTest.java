@@ -14,14 +14,14 @@ class ExplanationTest {
         .contains(
             "5 random delays of 0.1 to 1 ms lie on average 0.15 ms apart",
             "0.25 ms at w=1 and 0.85 ms at w=5",
-            "measured 0.33 and 1.02 ms")
+            "measured 0.33 and 1.02 ms. The rest is the machine's")
         .doesNotContain("do not explain");
   }
 
   @Test
   void flatOrSteepLatencyIsNotAttributedToTheDelays() {
-    assertThat(text(Sweeps.slower(Sweeps.complete(), 1, 3))).endsWith("do not explain.");
-    assertThat(text(Sweeps.slower(Sweeps.complete(), 5, 3))).endsWith("do not explain.");
+    assertThat(text(Sweeps.slower(Sweeps.complete(), 1, 3))).contains("do not explain.");
+    assertThat(text(Sweeps.slower(Sweeps.complete(), 5, 3))).contains("do not explain.");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
+import io.quorate.charts.summary.Rest;
 import io.quorate.command.table.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,21 +63,25 @@ final class BriefTable {
     table.addLatencies(results);
     table.addRequested(writes.isEmpty() ? List.of() : reads);
     table.addThroughput(results.get(0));
-    table.add(
-        "mismatches",
-        "keys that differ from the leader, summed over the followers, right after the writes -> after settling",
-        Priority.MEDIUM,
-        cells(sweep.mismatches(), Mismatches::quorum, BriefTable::mismatches));
+    table.addMismatches();
     return table.format(results, width);
   }
 
   private void addLatencies(List<Sweep.Result> results) {
     add("w", "", Priority.HIGH, cells(results, result -> String.valueOf(result.quorum())));
     add("mean", "", Priority.HIGH, latencies(results, Statistic.MEAN));
-    add("predicted", "", Priority.LOW, cells(results, this::predictedMean));
+    addDelay(results);
     add("p50", "", Priority.HIGH, latencies(results, Statistic.P50));
     add("p95", "", Priority.HIGH, latencies(results, Statistic.P95));
     add("p99", "", Priority.LOW, latencies(results, Statistic.P99));
+  }
+
+  private void addDelay(List<Sweep.Result> results) {
+    if (results.get(0).operation() == Sweep.Operation.WRITE) {
+      String basis = sweep.settings().topology().predictionBasis();
+      String note = "the part of the mean that theory attributes to " + basis + ". ";
+      add("delay", note + Rest.of(sweep).sentence(), Priority.LOW, cells(results, this::meanDelay));
+    }
   }
 
   /** Adds what only some sweeps measure. */
@@ -110,6 +115,16 @@ final class BriefTable {
         "the throughput's 95 % confidence interval",
         Priority.MEDIUM,
         cells(results, BriefTable::margin));
+  }
+
+  private void addMismatches() {
+    if (!Mismatches.areAllZero(sweep.mismatches())) {
+      add(
+          "mismatches",
+          "keys that differ from the leader, summed over the followers, right after the writes -> after settling",
+          Priority.MEDIUM,
+          cells(sweep.mismatches(), Mismatches::quorum, BriefTable::mismatches));
+    }
   }
 
   private void add(String heading, String note, Priority priority, Map<Integer, String> cells) {
@@ -153,6 +168,9 @@ final class BriefTable {
     columns.stream()
         .filter(column -> !column.note().isEmpty())
         .forEach(column -> lines.add(column.heading() + ": " + column.note()));
+    if (Mismatches.areAllZero(sweep.mismatches())) {
+      lines.add("mismatches: none at any w, neither right after the writes nor after settling");
+    }
     return lines;
   }
 
@@ -176,9 +194,8 @@ final class BriefTable {
         });
   }
 
-  private String predictedMean(Sweep.Result result) {
-    Prediction prediction =
-        result.operation() == Sweep.Operation.WRITE ? Residual.lowerBound(sweep, result) : null;
+  private String meanDelay(Sweep.Result result) {
+    Prediction prediction = Residual.lowerBound(sweep, result);
     return prediction == null ? NONE : Numbers.briefMs(prediction.at(Statistic.MEAN));
   }
 

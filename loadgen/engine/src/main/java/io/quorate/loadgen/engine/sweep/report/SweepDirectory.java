@@ -16,6 +16,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -94,6 +95,11 @@ public final class SweepDirectory implements AutoCloseable {
     return path.resolve(Report.PAGE);
   }
 
+  /** The picture to hand in; empty if the sweep has measured no write. */
+  Optional<Path> picture() {
+    return Optional.of(path.resolve(Report.COST_PNG)).filter(Files::exists);
+  }
+
   /** The output of a target file's commands. */
   public Path commandLog() {
     return path.resolve("commands.log");
@@ -142,10 +148,8 @@ public final class SweepDirectory implements AutoCloseable {
   public String json() throws CommandException {
     Path file = path.resolve(SweepFile.NAME);
     try {
-      return Json.MAPPER
-          .readValue(file.toFile(), ObjectNode.class)
-          .put("directory", path.toString())
-          .toString();
+      ObjectNode sweep = Json.MAPPER.readValue(file.toFile(), ObjectNode.class);
+      return Json.compact(sweep.put("directory", path.toString()));
     } catch (IOException failed) {
       throw CommandException.failed("cannot read " + file + ": " + FileProblem.describe(failed));
     }

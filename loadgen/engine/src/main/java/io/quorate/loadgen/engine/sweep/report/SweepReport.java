@@ -157,6 +157,7 @@ public final class SweepReport {
       print(proof);
     }
     directory.writeReport(sweep);
+    directory.picture().ifPresent(picture -> out.println("chart: " + picture));
     out.println("results in " + directory);
     return sweep;
   }
@@ -170,6 +171,7 @@ public final class SweepReport {
       output.close();
       BriefSummary.lines(sweep, cutShort, failures, output.columns()).forEach(output::printWrapped);
     }
+    directory.picture().ifPresent(picture -> output.print("chart: " + picture));
     output.print("report: " + directory.page());
   }
 
