@@ -2,13 +2,12 @@ package io.quorate.charts.report;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Interval;
+import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.Residuals;
 import io.quorate.command.table.Table;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The sweep as one table according to RFC 4180: a header, then one line for each result. The
  * columns are described in {@code charts/README.md}.
  *
- * <p>No number has a decimal point: in languages with a decimal comma, spreadsheets read the point
- * as a thousands separator, or the number as a date.
+ * <p>A number is an integer, or has six decimals. In languages with a decimal comma, spreadsheets
+ * read a point before three decimals as a thousands separator, and one before two as a date.
  */
 final class SummaryCsv {
   private static final int DECIMALS = 6;
@@ -109,15 +108,11 @@ final class SummaryCsv {
         row -> part.apply(row).map(number).map(one -> Long.toString(Math.round(one))).orElse(""));
   }
 
-  /** Exact to a millionth: 2 as {@code 2}, 2.5 as {@code 25E-1}. */
+  /** Exact to a millionth: 2 as {@code 2}, 2.5 as {@code 2.500000}. */
   private static String exact(@Nullable Double number) {
     if (number == null) {
       return "";
     }
-    BigDecimal rounded =
-        BigDecimal.valueOf(number).setScale(DECIMALS, RoundingMode.HALF_UP).stripTrailingZeros();
-    return rounded.scale() <= 0
-        ? rounded.toPlainString()
-        : rounded.unscaledValue() + "E-" + rounded.scale();
+    return number == Math.rint(number) ? Numbers.plain(number) : Numbers.fixed(number, DECIMALS);
   }
 }

@@ -66,7 +66,7 @@ class SummaryCsvTest {
   }
 
   @Test
-  void numbersContainNoPointThatASpreadsheetCouldMisread() {
+  void numbersArePlainDecimalsThatResembleNeitherThousandsNorDates() {
     for (double seconds : List.of(30.0, 0.533, 5.47, 1.5, 5.466676187, 16.400028561000003)) {
       ResultBuilder draft = new ResultBuilder(Sweeps.cutShort(Sweep.Load.LIGHT, 1));
       draft.seconds = seconds;
@@ -74,13 +74,15 @@ class SummaryCsvTest {
           Sweeps.sweep(Sweeps.settings(Sweep.Mode.CLOSED), List.of(draft.result()), false, null);
       List<List<String>> table = parse(SummaryCsv.of(sweep));
       String written = table.get(1).get(table.get(0).indexOf("seconds"));
-      assertThat(written).matches("[0-9]+(E-[1-6])?");
+      assertThat(written).matches("[0-9]+(\\.[0-9]{6})?");
       assertThat(Double.parseDouble(written)).isCloseTo(seconds, within(1e-6));
     }
     for (Sweep sweep : List.of(Sweeps.complete(), Sweeps.open(), Sweeps.partial())) {
       parse(SummaryCsv.of(sweep)).stream()
           .flatMap(List::stream)
-          .forEach(value -> assertThat(value).doesNotMatch("-?[0-9.,]*[.,][0-9.,]*"));
+          .forEach(
+              value ->
+                  assertThat(value).doesNotMatch("-?[0-9]+(\\.[0-9]{1,5}|(\\.[0-9]+)?E-?[0-9]+)"));
     }
   }
 

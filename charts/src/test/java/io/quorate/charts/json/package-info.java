@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.json;
+
+import org.jspecify.annotations.NullMarked;
