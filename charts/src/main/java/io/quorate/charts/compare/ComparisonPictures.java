@@ -150,7 +150,7 @@ final class ComparisonPictures {
         height);
   }
 
-  /** A comparison has no report, so its charts carry the settings of both runs. */
+  /** A comparison has no report, so its charts list the settings of both runs. */
   private List<String> caption(String description, List<Curve> curves) {
     List<String> lines = new ArrayList<>(List.of(Caption.withMarks(description, curves)));
     describe(a).forEach(line -> lines.add("A: " + line));

@@ -63,7 +63,7 @@ public final class CompletionPicture {
         "share of the writes in which each follower's acknowledgement was the w-th",
         Caption.of(
             "Each bar is the writes of one quorum; each piece, the follower whose acknowledgement "
-                + "completed it. With the same delay on every link, all pieces would be equal.",
+                + "completed it. With the same delay on every link, the pieces are about equal.",
             List.of(),
             sweep),
         plot,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CostPanel {
   static final int WIDTH = 360;
+  static final double DOT_RADIUS = 3.5;
 
   private static final int FONT = 12;
   private static final int MARGINS = 16;
@@ -135,7 +136,7 @@ final class CostPanel {
       bar(levels, x, width, 0, theoryUs, Ink.THEORY_AREA);
     }
     whisker(levels, x, level.interval());
-    drawing.add(new Drawing.Dot(x, levels.y(measuredUs), 3.5, Ink.MEASURED));
+    drawing.add(new Drawing.Dot(x, levels.y(measuredUs), DOT_RADIUS, Ink.MEASURED));
     if (!isLabelled(at)) {
       return;
     }
@@ -152,7 +153,7 @@ final class CostPanel {
 
   /** Writes the size of a column's part into a range of the column, if the range is high enough. */
   private void labelPart(double x, double fromUs, double toUs, String size) {
-    if (levels.y(fromUs) - levels.y(toUs) >= FONT) {
+    if (levels.y(fromUs) - levels.y(toUs) >= FONT + DOT_RADIUS) {
       label(x, levels.y((fromUs + toUs) / 2) + 4, size, Ink.TEXT);
     }
   }

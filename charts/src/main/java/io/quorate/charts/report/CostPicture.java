@@ -93,7 +93,7 @@ public final class CostPicture {
     int y = 14;
     CostPanel.swatch(panel, 0, y, Ink.THEORY_AREA, delay + " (theory)");
     CostPanel.swatch(panel, 152, y, Ink.REST_AREA, rest.label());
-    panel.add(new Drawing.Dot(254, y - 4, 3.5, Ink.MEASURED));
+    panel.add(new Drawing.Dot(254, y - 4, CostPanel.DOT_RADIUS, Ink.MEASURED));
     panel.add(new Drawing.Text(263, y, "measured", 12, Anchor.START, Ink.TEXT));
     Drawing bars = CostPanel.of(cost, List.of(median, mean));
     panel.add(bars, 0, panel.extend(bars.height()));

@@ -24,6 +24,7 @@ import java.util.function.DoubleFunction;
 
 /** The upper part of the page: one sentence, and one chart for each question. */
 final class Overview {
+  private static final String THEORY = " Theory gives only the delay's part of that.";
 
   private final Html html;
   private final Sweep sweep;
@@ -64,11 +65,11 @@ final class Overview {
     }
     figure(
         chart("95th percentile, ms", latency(sweep, Statistic.P95), Numbers::brief),
-        "One write in twenty takes longer." + caveat(writes, Statistic.P95),
+        "One write in twenty takes longer." + THEORY + caveat(writes, Statistic.P95),
         overlap("95th percentile", Overlaps.sentence(sweep, Statistic.P95)));
     figure(
         chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
-        "One write in a hundred takes longer." + caveat(writes, Statistic.P99),
+        "One write in a hundred takes longer." + THEORY + caveat(writes, Statistic.P99),
         overlap("99th percentile", Overlaps.sentence(sweep, Statistic.P99)));
     figure(
         chart("Throughput", throughput(loaded), Numbers::grouped),
