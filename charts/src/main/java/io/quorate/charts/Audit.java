@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quorate.charts.json.MayBeAbsent;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -83,7 +84,7 @@ public record Audit(
         setup);
   }
 
-  /** In the order in which they are shown. The names are the fields in a sweep's file. */
+  /** In the order of the class table. The names are the fields in a sweep's file. */
   public enum Question {
     LATENCY("Does latency follow the w-th fastest follower?"),
     QUORUM("When a write returns, do at least w followers have it?"),
@@ -226,21 +227,46 @@ public record Audit(
         .orElse(Outcome.INCONCLUSIVE);
   }
 
+  /** The overall outcome, and how many verdicts it follows from. */
+  public String headline() {
+    List<Outcome> counted =
+        byQuestion().entrySet().stream()
+            .filter(each -> counts(each.getKey()))
+            .map(each -> each.getValue().outcome())
+            .toList();
+    Outcome overall = outcome();
+    String checks =
+        Collections.frequency(counted, overall) + " of " + Numbers.count(counted.size(), "check");
+    return switch (overall) {
+      case PASS -> "Pass: the store passed " + checks + ".";
+      case INCONCLUSIVE -> "Inconclusive: evidence is lacking for " + checks + ".";
+      case FAIL -> "Fail: the store failed " + checks + ".";
+    };
+  }
+
+  /** As {@link #byQuestion}, but the verdicts that count come first, from the worst to the best. */
+  public List<Map.Entry<Question, Verdict>> worstFirst() {
+    Comparator<Map.Entry<Question, Verdict>> order =
+        Comparator.comparing(each -> !counts(each.getKey()));
+    return byQuestion().entrySet().stream()
+        .sorted(order.thenComparing(each -> each.getValue().outcome(), Comparator.reverseOrder()))
+        .toList();
+  }
+
   /** The verdicts for a terminal. Unless verbose, only failures come with their evidence. */
   public List<String> lines(boolean verbose) {
-    List<String> lines = new ArrayList<>();
-    byQuestion()
-        .forEach(
-            (question, verdict) -> {
-              lines.add(heading(question));
-              lines.add("  " + verdict.sentence());
-              if (verdict.remedy() != null) {
-                lines.add("  " + verdict.remedy());
-              }
-              if (verbose || verdict.outcome() == Outcome.FAIL) {
-                verdict.evidence().forEach(line -> lines.add("  - " + line));
-              }
-            });
+    List<String> lines = new ArrayList<>(List.of(headline()));
+    for (Map.Entry<Question, Verdict> each : worstFirst()) {
+      Verdict verdict = each.getValue();
+      lines.add(heading(each.getKey()));
+      lines.add("  " + verdict.sentence());
+      if (verdict.remedy() != null) {
+        lines.add("  " + verdict.remedy());
+      }
+      if (verbose || verdict.outcome() == Outcome.FAIL) {
+        verdict.evidence().forEach(line -> lines.add("  - " + line));
+      }
+    }
     lines.addAll(notes);
     if (!notChecked.isEmpty()) {
       lines.add("Not checked:");

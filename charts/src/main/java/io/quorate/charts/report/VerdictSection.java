@@ -10,10 +10,11 @@ final class VerdictSection {
   private VerdictSection() {}
 
   static void write(Html html, Audit audit, double longestDelayMs) {
-    audit.notes().forEach(note -> html.element("p", note, "class", "note"));
+    html.element("p", audit.headline(), "class", "sentence");
     audit
-        .byQuestion()
-        .forEach((question, verdict) -> write(html, audit, question, verdict, longestDelayMs));
+        .worstFirst()
+        .forEach(each -> write(html, audit, each.getKey(), each.getValue(), longestDelayMs));
+    audit.notes().forEach(note -> html.element("p", note, "class", "note"));
     list(html, "What was not checked", audit.notChecked());
     setup(html, audit.setup());
   }

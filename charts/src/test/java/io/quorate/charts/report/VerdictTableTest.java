@@ -60,6 +60,23 @@ final class VerdictTableTest {
   }
 
   @Test
+  void reportBeginsWithTheOutcomeAndTheFailures() {
+    Audit audit = failing(Question.DELETES);
+    String outcome = "Fail: the store failed 1 of 4 checks.";
+    assertThat(audit.lines(false)).startsWith(outcome, Question.DELETES.text());
+    Html html = new Html();
+    VerdictSection.write(html, audit, 0);
+    assertThat(html.toString())
+        .containsSubsequence(outcome, Question.DELETES.text(), Question.LATENCY.text());
+  }
+
+  @Test
+  void adviceComesAfterTheVerdictsThatCount() {
+    assertThat(failing(Question.CATCH_UP).lines(false))
+        .startsWith("Pass: the store passed 3 of 3 checks.", Question.LATENCY.text());
+  }
+
+  @Test
   void csvNamesAdvisoryQuestionsOnlyIfThereAreAny(@TempDir Path directory) throws IOException {
     var ann = new VerdictTable.Row("ann", directory, failing(Question.OUTAGE), "");
     new VerdictTable(List.of(ann)).write(directory);

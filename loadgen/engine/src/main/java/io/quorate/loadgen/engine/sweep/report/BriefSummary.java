@@ -22,8 +22,14 @@ final class BriefSummary {
   /** The arguments are those of {@link SweepReport#end}, and the terminal's width. */
   static List<String> lines(
       Sweep sweep, @Nullable String cutShort, List<String> failures, int columns) {
-    List<String> lines = new ArrayList<>(conclusions(sweep));
-    if (!lines.isEmpty()) {
+    List<String> lines = new ArrayList<>();
+    if (sweep.audit() != null) {
+      lines.addAll(sweep.audit().lines(false));
+      lines.add("");
+    }
+    List<String> conclusions = conclusions(sweep);
+    if (!conclusions.isEmpty()) {
+      lines.addAll(conclusions);
       lines.add("");
     }
     lines.addAll(BriefTable.lines(sweep, columns));
@@ -38,9 +44,7 @@ final class BriefSummary {
       ("incomplete: " + cutShort).lines().forEach(lines::add);
     }
     Sweep.Proof proof = sweep.proof();
-    if (sweep.audit() != null) {
-      lines.addAll(sweep.audit().lines(false));
-    } else if (proof != null) {
+    if (sweep.audit() == null && proof != null) {
       lines.add(
           "proof: "
               + (proof.converged() ? "converged; " : "NOT CONVERGED; ")

@@ -131,6 +131,10 @@ public final class SweepReport {
       return sweep;
     }
     out.println();
+    if (sweep.audit() != null) {
+      sweep.audit().lines(true).forEach(out::println);
+      out.println();
+    }
     for (List<String> table :
         List.of(
             Stream.concat(BriefSummary.conclusions(sweep).stream(), Overlaps.lines(sweep).stream())
@@ -151,9 +155,7 @@ public final class SweepReport {
     if (cutShort != null) {
       out.println("incomplete: " + cutShort);
     }
-    if (sweep.audit() != null) {
-      sweep.audit().lines(true).forEach(out::println);
-    } else if (proof != null) {
+    if (sweep.audit() == null && proof != null) {
       print(proof);
     }
     directory.writeReport(sweep);
