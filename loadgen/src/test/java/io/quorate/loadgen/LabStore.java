@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,7 +97,33 @@ final class LabStore implements AutoCloseable {
     /** Followers forget the version of a deleted key. */
     NO_TOMBSTONES,
     /** Followers never replace a tombstone. */
-    DELETES_ARE_FINAL
+    DELETES_ARE_FINAL,
+    EVERY_SECOND_DELETE_FAILS,
+    /** Responds with 500 to a put of a deleted key. */
+    REFUSES_DELETED_KEYS,
+    /** Followers acknowledge a delete, and apply it once a read has found the key. */
+    APPLIES_DELETES_LATE,
+    /** Fails a delete while the second follower is stopped. */
+    DELETES_NEED_ONE_FOLLOWER,
+    /** Fails an overwrite while the second follower is stopped. */
+    OVERWRITES_NEED_ONE_FOLLOWER,
+    /** Undoes a refused write, and gives its version to the key's next write. */
+    REUSES_VERSIONS,
+    /** As {@link #REUSES_VERSIONS}, and followers refuse a version that they already have. */
+    REFUSES_REUSED_VERSIONS,
+    /** As {@link #REUSES_VERSIONS}, but only if the refused write is a delete. */
+    REUSES_VERSIONS_OF_DELETES,
+    /** As {@link #REUSES_VERSIONS}, but only if the next write is a delete. */
+    REUSES_VERSIONS_FOR_DELETES,
+    /** A restarted follower acknowledges writes, and applies none. */
+    RESTARTED_IGNORES_WRITES,
+    RESTARTED_IGNORES_DELETES,
+    FOLLOWERS_ACCEPT_DELETES,
+    FOLLOWERS_ACCEPT_OVERWRITES,
+    /** A missed quorum empties the leader, as a crash under a supervisor would. */
+    EMPTIED_BY_REFUSAL,
+    /** Correct, but setting the quorum empties all nodes. */
+    EMPTIED_BY_QUORUM
   }
 
   /** A tombstone has no value. */
@@ -122,6 +149,14 @@ final class LabStore implements AutoCloseable {
   private int stopped;
 
   private final Set<Integer> restarted = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger deletes = new AtomicInteger();
+
+  /** By key, the version of a refused write that the next write gets again. */
+  private final Map<String, Long> reusable = new ConcurrentHashMap<>();
+
+  /** By follower and key, the deletes that were acknowledged and not yet applied. */
+  private final Map<List<Object>, Entry> queued = new ConcurrentHashMap<>();
+
   private volatile boolean missedQuorum;
 
   /** The write of this version empties all nodes, as a restart would. */
@@ -326,9 +361,20 @@ final class LabStore implements AutoCloseable {
       case "/dump" -> Map.of("data", entries);
       case "/quorum" -> {
         quorum = body.path("w").asInt();
+        if (behavior == Switch.EMPTIED_BY_QUORUM) {
+          data.forEach(Map::clear);
+        }
         yield body;
       }
-      default -> entries.get(path.replace("/kv/", ""));
+      default -> {
+        String key = path.replace("/kv/", "");
+        Entry found = entries.get(key);
+        Entry late = queued.remove(List.of(node, key));
+        if (late != null) {
+          data.get(node).merge(key, late, this::winner);
+        }
+        yield found;
+      }
     };
   }
 
@@ -340,6 +386,9 @@ final class LabStore implements AutoCloseable {
     }
     return switch (behavior) {
       case DELETES_THROW -> 500;
+      case EVERY_SECOND_DELETE_FAILS ->
+          deletes.incrementAndGet() % 2 == 0 ? 500 : set(node, key, null);
+      case DELETES_NEED_ONE_FOLLOWER -> isStopped(2) ? 500 : set(node, key, null);
       case IGNORES_DELETES -> SUCCESS;
       case DELETES_ONLY_ON_LEADER -> {
         data.get(0).remove(key);
@@ -355,12 +404,16 @@ final class LabStore implements AutoCloseable {
 
   private Object set(int node, String key, @Nullable String value)
       throws IOException, InterruptedException {
-    if (node > 0 && behavior == Switch.FOLLOWERS_ACCEPT_WRITES) {
+    Entry before = data.get(node).get(key);
+    if (node > 0 && followerAccepts(before, value)) {
       data.get(node).put(key, new Entry(value, 0));
       return SUCCESS;
     }
     if (node > 0 && behavior != Switch.FORWARDS_AND_CATCHES_UP) {
       return 403;
+    }
+    if (before != null && value != null && failsPutOver(before)) {
+      return 500;
     }
     try {
       boolean overloaded = writing.incrementAndGet() > OVERLOAD;
@@ -382,6 +435,13 @@ final class LabStore implements AutoCloseable {
         if (behavior == Switch.ROLLS_BACK) {
           data.get(0).remove(key);
         }
+        if (behavior == Switch.EMPTIED_BY_REFUSAL) {
+          data.get(0).clear();
+        }
+        if (reusesVersionOf(value)) {
+          reusable.put(key, Objects.requireNonNull(data.get(0).get(key)).version());
+          data.get(0).compute(key, (same, refused) -> before);
+        }
         if (exitsWithoutQuorum) {
           listeners.get(0).close();
         }
@@ -393,9 +453,41 @@ final class LabStore implements AutoCloseable {
     }
   }
 
+  private boolean followerAccepts(@Nullable Entry before, @Nullable String value) {
+    return switch (behavior) {
+      case FOLLOWERS_ACCEPT_WRITES -> true;
+      case FOLLOWERS_ACCEPT_DELETES -> value == null;
+      case FOLLOWERS_ACCEPT_OVERWRITES -> before != null && value != null;
+      default -> false;
+    };
+  }
+
+  private boolean failsPutOver(Entry before) {
+    return switch (behavior) {
+      case REFUSES_DELETED_KEYS -> before.value() == null;
+      case OVERWRITES_NEED_ONE_FOLLOWER -> isStopped(2);
+      default -> false;
+    };
+  }
+
+  private boolean reusesVersionOf(@Nullable String refused) {
+    return switch (behavior) {
+      case REUSES_VERSIONS, REFUSES_REUSED_VERSIONS, REUSES_VERSIONS_FOR_DELETES -> true;
+      case REUSES_VERSIONS_OF_DELETES -> refused == null;
+      default -> false;
+    };
+  }
+
+  private long nextVersion(String key, @Nullable String value) {
+    Long again = reusable.remove(key);
+    return again == null || (behavior == Switch.REUSES_VERSIONS_FOR_DELETES && value != null)
+        ? versions.incrementAndGet()
+        : again;
+  }
+
   private boolean write(String key, @Nullable String value)
       throws IOException, InterruptedException {
-    Entry entry = new Entry(value, versions.incrementAndGet());
+    Entry entry = new Entry(value, nextVersion(key, value));
     if (entry.version() == restartsAt) {
       data.forEach(Map::clear);
     }
@@ -465,8 +557,21 @@ final class LabStore implements AutoCloseable {
       return false;
     }
     Thread.sleep(ThreadLocalRandom.current().nextInt(maxDelayMs + 1));
-    data.get(follower).compute(key, (same, old) -> applied(old, entry));
+    Entry held = data.get(follower).get(key);
+    if (held != null && held.version() == entry.version()) {
+      return behavior != Switch.REFUSES_REUSED_VERSIONS;
+    }
+    if (behavior == Switch.APPLIES_DELETES_LATE && entry.value() == null) {
+      queued.put(List.of(follower, key), entry);
+    } else if (!restarted.contains(follower) || !isIgnoredAfterRestart(entry)) {
+      data.get(follower).compute(key, (same, old) -> applied(old, entry));
+    }
     return true;
+  }
+
+  private boolean isIgnoredAfterRestart(Entry entry) {
+    return behavior == Switch.RESTARTED_IGNORES_WRITES
+        || (behavior == Switch.RESTARTED_IGNORES_DELETES && entry.value() == null);
   }
 
   /** What a follower keeps when an entry arrives. */

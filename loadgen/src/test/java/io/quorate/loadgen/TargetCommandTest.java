@@ -160,7 +160,7 @@ final class TargetCommandTest {
       assertThat(
               TargetSweep.run(directory, faulty.targetFile(directory), "--verdicts-only", "-w=5")
                   .printed())
-          .contains("The leader cannot be read any more")
+          .contains("Fail: ", "no response from leader", "The leader cannot be read any more")
           .doesNotContain("No follower stored");
     }
   }

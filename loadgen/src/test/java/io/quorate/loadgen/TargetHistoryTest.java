@@ -53,7 +53,24 @@ final class TargetHistoryTest {
               Map.entry(Switch.DELETES_ONLY_ON_LEADER, List.of("deletes_not_replicated")),
               Map.entry(Switch.DELETES_WITHOUT_QUORUM, List.of("deletes_skip_quorum")),
               Map.entry(Switch.NO_TOMBSTONES, List.of("deletes_out_of_order")),
-              Map.entry(Switch.DELETES_ARE_FINAL, List.of("write_after_delete_lost"))));
+              Map.entry(Switch.DELETES_ARE_FINAL, List.of("write_after_delete_lost")),
+              Map.entry(Switch.EVERY_SECOND_DELETE_FAILS, List.of("deletes_fail")),
+              Map.entry(Switch.REFUSES_DELETED_KEYS, List.of("write_after_delete_fails")),
+              Map.entry(Switch.APPLIES_DELETES_LATE, List.of("deletes_skip_quorum")),
+              Map.entry(Switch.DELETES_NEED_ONE_FOLLOWER, List.of("deletes_fail")),
+              Map.entry(Switch.OVERWRITES_NEED_ONE_FOLLOWER, List.of("counts_finished")),
+              Map.entry(
+                  Switch.REUSES_VERSIONS,
+                  List.of("write_after_refusal_lost", "deletes_not_replicated")),
+              Map.entry(Switch.REFUSES_REUSED_VERSIONS, List.of("write_after_refusal_lost")),
+              Map.entry(Switch.REUSES_VERSIONS_OF_DELETES, List.of("write_after_refusal_lost")),
+              Map.entry(Switch.REUSES_VERSIONS_FOR_DELETES, List.of("deletes_not_replicated")),
+              Map.entry(Switch.RESTARTED_IGNORES_WRITES, List.of("lost_after_restart")),
+              Map.entry(Switch.RESTARTED_IGNORES_DELETES, List.of("deletes_not_replicated")),
+              Map.entry(Switch.FOLLOWERS_ACCEPT_DELETES, List.of("accepts_writes")),
+              Map.entry(Switch.FOLLOWERS_ACCEPT_OVERWRITES, List.of("accepts_writes")),
+              Map.entry(Switch.EMPTIED_BY_REFUSAL, List.of("writes_lost")),
+              Map.entry(Switch.EMPTIED_BY_QUORUM, List.of())));
 
   private final Path directory;
 

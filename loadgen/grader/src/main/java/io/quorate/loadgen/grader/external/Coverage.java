@@ -25,7 +25,7 @@ record Coverage(TargetFile file) {
   }
 
   /**
-   * @param leftOut what the history could not check
+   * @param leftOut what the experiments could not check
    */
   List<String> notChecked(Set<Audit.Question> judged, List<String> leftOut, boolean verdictsOnly) {
     List<String> lines = new ArrayList<>();
@@ -50,6 +50,9 @@ record Coverage(TargetFile file) {
       if (!judged.contains(question)) {
         lines.add(question.text() + " The experiments ended before this one.");
       }
+    }
+    if (file.delete != null) {
+      lines.add("The latency and concurrency of deletes: only puts are timed.");
     }
     if (verdictsOnly) {
       lines.add("More than five clients at once: this run sent no load.");
@@ -86,6 +89,10 @@ record Coverage(TargetFile file) {
               + Numbers.count(followers, "follower")
               + (urls.isEmpty() ? "" : " (" + urls + ")")
               + ". Publish their ports, and list their URLs in the target file.");
+    }
+    if (file.topology().maxMs() > 0 && file.topology().minMs() == file.topology().maxMs()) {
+      notes.add(
+          "The delays are constant, so all followers respond together, and latency cannot show how many of them a write waits for. Give the store a range of delays, such as 0 to 1000 ms.");
     }
     if (firstFailure != null) {
       notes.add(

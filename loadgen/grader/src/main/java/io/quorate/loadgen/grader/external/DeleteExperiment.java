@@ -1,5 +1,6 @@
 package io.quorate.loadgen.grader.external;
 
+import io.quorate.charts.Timeline;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.grader.verdict.DeleteCheck;
 import io.quorate.loadgen.grader.verdict.Evidence;
@@ -29,7 +30,11 @@ final class DeleteExperiment {
    */
   private static final int MAX_ROUNDS = 3;
 
+  /** A delete that returned before w followers had applied it. */
+  private record Shortfall(String line, Timeline timeline) {}
+
   private final RunningStore store;
+  private final Evidence evidence;
   private final DeleteCheck check;
   private final History history;
   private final SplittableRandom random;
@@ -37,6 +42,7 @@ final class DeleteExperiment {
 
   DeleteExperiment(RunningStore store, Evidence evidence, long seed) {
     this.store = store;
+    this.evidence = evidence;
     check = evidence.deletes();
     history = new History(store, evidence);
     random = new SplittableRandom(seed);
@@ -49,11 +55,7 @@ final class DeleteExperiment {
       check.addUnsettled();
       return;
     }
-    if (!deleteAll() || !settle(false)) {
-      return;
-    }
-    history.complete(history.log.keys().stream().map(history::put).toList());
-    if (!settle(false)) {
+    if (!deleteAll() || !putAll()) {
       return;
     }
     // In this order, each delete finds its key, unless the leader has swapped a pair.
@@ -81,24 +83,73 @@ final class DeleteExperiment {
     return store.leader().read(history.log.keys()).orElse(Map.of()).isEmpty();
   }
 
-  /** Returns whether any delete was confirmed. */
+  /** Deletes one key at a time, and returns whether the nodes agree afterwards. */
   private boolean deleteAll() throws TargetException {
-    List<History.Result> results =
-        history.complete(history.log.keys().stream().map(history::delete).toList());
-    confirmation =
-        results.stream()
-            .filter(History.Result::confirmed)
-            .map(History.Result::response)
-            .findFirst()
-            .orElse(null);
-    // A single failure may be chance.
-    if (confirmation == null && results.size() > 1) {
-      History.Result first = results.get(0);
-      check.addFailing(
-          "w=" + store.quorum() + ", with all followers running: " + first.describe(),
-          history.timeline(first.key(), store.nodes(), List.of()));
+    List<String> keys = history.log.keys();
+    List<History.Result> failed = new ArrayList<>();
+    Shortfall shortfall = null;
+    for (String key : keys) {
+      History.Result result = history.complete(List.of(history.delete(key))).get(0);
+      if (!result.confirmed()) {
+        failed.add(result);
+        if (isMoreThanChance(failed.size(), keys.size())) {
+          check.addFailing(describe(failed.get(0)), timeline(failed.get(0)));
+          return false;
+        }
+        continue;
+      }
+      confirmation = result.response();
+      List<StoreNode> lacking = history.shortfall(result);
+      if (shortfall == null && !lacking.isEmpty()) {
+        shortfall = shortfall(key, lacking);
+      }
     }
-    return confirmation != null;
+    if (confirmation == null || !settle(false)) {
+      return false;
+    }
+    // Only now is it known that the followers were late, and did not ignore the delete.
+    if (shortfall != null && !evidence.hasShortfall()) {
+      check.addUnsafe(shortfall.line(), shortfall.timeline());
+    }
+    return !check.hasFailed();
+  }
+
+  private Shortfall shortfall(String key, List<StoreNode> lacking) {
+    List<String> names = lacking.stream().map(StoreNode::name).toList();
+    return new Shortfall(
+        "w="
+            + store.quorum()
+            + ": "
+            + key
+            + " was still on "
+            + StoreNode.names(lacking)
+            + " after the leader had confirmed its delete",
+        history.log.timeline(key, store.quorum(), List.of(), names::contains));
+  }
+
+  /** Puts the deleted keys again, and returns whether the nodes agree afterwards. */
+  private boolean putAll() throws TargetException {
+    List<History.Result> results =
+        history.complete(history.log.keys().stream().map(history::put).toList());
+    List<History.Result> failed = results.stream().filter(each -> !each.confirmed()).toList();
+    if (isMoreThanChance(failed.size(), results.size())) {
+      check.addFailingPuts(describe(failed.get(0)), timeline(failed.get(0)));
+      return false;
+    }
+    return settle(false);
+  }
+
+  /** A single failure may be chance, and so may several in a store that also fails other writes. */
+  private boolean isMoreThanChance(int failed, int all) {
+    return failed > 1 && (failed == all || evidence.stability().failureRate() == 0);
+  }
+
+  private String describe(History.Result failed) {
+    return "w=" + store.quorum() + ", with all followers running: " + failed.describe();
+  }
+
+  private Timeline timeline(History.Result failed) throws TargetException {
+    return history.timeline(failed.key(), store.nodes(), List.of());
   }
 
   private void race(List<String> keys, boolean deleteFirst) throws TargetException {

@@ -51,7 +51,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
   /** Of the questions that are examined at the quorums, those that need no more evidence. */
   private final Set<Audit.Question> finished = EnumSet.noneOf(Audit.Question.class);
 
-  /** What the history could not check. */
+  /** What the experiments could not check. */
   private final List<String> leftOut = new ArrayList<>();
 
   private @Nullable String failure;
@@ -185,7 +185,7 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
     }
     finished.addAll(EnumSet.range(Audit.Question.LATENCY, Audit.Question.STABILITY));
     runHistory();
-    attempt(() -> evidence.add(Audit.Question.FOLLOWER_WRITES, FollowerWriteExperiment.run(store)));
+    attempt(this::writeToFollowers);
     attempt(this::checkSetting);
   }
 
@@ -217,6 +217,12 @@ public final class ExternalTarget implements SweepTarget, AutoCloseable {
         evidence.ruleOutLargestConstant();
       }
     }
+  }
+
+  private void writeToFollowers() throws TargetException {
+    var experiment = new FollowerWriteExperiment(store, evidence);
+    evidence.add(Audit.Question.FOLLOWER_WRITES, experiment.run());
+    leftOut.addAll(experiment.notChecked());
   }
 
   private void checkSetting() throws TargetException {

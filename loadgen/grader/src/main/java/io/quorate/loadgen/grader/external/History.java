@@ -38,6 +38,8 @@ final class History {
     }
   }
 
+  private static final Duration MAX_READ = Duration.ofSeconds(2);
+
   final KeyLog log = new KeyLog();
   private final RunningStore store;
   private final StoreClient client;
@@ -153,18 +155,49 @@ final class History {
     if (!isWrong(key, state)) {
       return;
     }
-    emptied = witness != null && !store.leader().has(witness).orElse(false);
-    if (!emptied) {
-      violated = true;
-      evidence.addLoss(store.quorum(), key, state, log);
+    violated = true;
+    evidence.addLoss(store.quorum(), key, state, log);
+  }
+
+  /** Reports a leader that has lost its data by itself, before a command can take the blame. */
+  void beforeCommand() throws TargetException {
+    // Reads may wait for a lock that a write holds until the follower is back.
+    if (witness != null && store.leader().responds(MAX_READ)) {
+      check(witness, List.of(store.leader()), List.of(store.leader()));
     }
+  }
+
+  /** A command of the target file may restart the leader, and a request may clear it. */
+  void afterCommand() throws TargetException {
+    if (witness != null && !violated && !emptied) {
+      store.leader().awaitResponse(Deadline.after(store.file.settle));
+      emptied = !store.leader().has(witness).orElse(true);
+    }
+  }
+
+  /** The followers that respond without a confirmed write, if they leave it short of its quorum. */
+  List<StoreNode> shortfall(Result result) throws TargetException {
+    List<StoreNode> lacking = lacking(result.key(), result.write().value(), store.followers());
+    return store.file.topology().followers() - lacking.size() < store.quorum()
+        ? lacking
+        : List.of();
+  }
+
+  /** Those of the nodes that respond with another value. Null stands for a missing key. */
+  List<StoreNode> lacking(String key, @Nullable String value, List<StoreNode> nodes)
+      throws TargetException {
+    Snapshot state = read(nodes, List.of(key));
+    return nodes.stream()
+        .filter(node -> state.nodes().containsKey(node.name()))
+        .filter(node -> !Objects.equals(state.value(node.name(), key), value))
+        .toList();
   }
 
   private boolean isWrong(String key, Snapshot state) {
     return !state.lost(log).isEmpty() || !state.erased(key, log).isEmpty();
   }
 
-  /** Whether the leader has lost all its data, as in a restart, so that reads prove nothing. */
+  /** Whether a command has emptied the leader, so that reads prove nothing. */
   boolean wasEmptied() {
     return emptied;
   }

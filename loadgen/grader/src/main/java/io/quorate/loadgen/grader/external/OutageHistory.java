@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * is started again however that ends.
  */
 final class OutageHistory {
-  /** Written before each stop: one key to keep, one to overwrite, and one to delete. */
-  private static final int KEYS_BEFORE = 3;
+  /** Written before each stop: one key to keep, two to overwrite, and one to delete. */
+  private static final int KEYS_BEFORE = 4;
 
   private final RunningStore store;
   private final TargetFile file;
@@ -36,8 +35,11 @@ final class OutageHistory {
   /** Why followers were left out, if a restarted one was not seen to take writes again. */
   private @Nullable String gap;
 
-  /** Whether a restarted follower has been given its time in vain. Others would fare alike. */
-  private boolean neverRejoins;
+  /**
+   * Whether the follower of the latest outage takes writes again. Otherwise a further stop would
+   * leave two followers out, and a correct store would miss its quorum.
+   */
+  private boolean rejoined;
 
   /** Invariant: judged before the store restarts. */
   private @Nullable CatchUp catchUp;
@@ -93,40 +95,68 @@ final class OutageHistory {
     if (stop.isLong()) {
       judgeCatchUp();
       store.switchTo(open.get(0));
-    }
-    History history = new History(store, evidence);
-    List<String> before = stop.isLong() ? history.create(KEYS_BEFORE) : awaitRejoin(history);
-    if (before.isEmpty() && !stop.isLong()) {
+    } else if (!rejoined) {
       return;
     }
+    History history = new History(store, evidence);
+    List<String> before = history.create(KEYS_BEFORE);
     List<String> kept = before.subList(0, Math.min(1, before.size()));
     kept.forEach(history::setWitness);
     Outage current = begin(stop);
+    history.afterCommand();
     List<String> during = List.of();
+    Rejoin.Refused refused = Rejoin.Refused.NONE;
     for (int quorum : open) {
       if (quorum != store.quorum()) {
+        history.beforeCommand();
         store.quorumSwitch.set(quorum);
+        history.afterCommand();
       }
       if (quorum < file.topology().followers()) {
         new QuorumInReach(store, evidence, history, current, stop).run();
         during = history.log.keys().stream().filter(key -> !before.contains(key)).toList();
       } else {
-        new QuorumOutOfReach(
-                store, evidence, history, current, evidence.deletes().works() ? usualDelete : null)
-            .run(before.subList(kept.size(), before.size()), stop.isLong());
+        refused =
+            new QuorumOutOfReach(
+                    store,
+                    evidence,
+                    history,
+                    current,
+                    evidence.deletes().works() ? usualDelete : null)
+                .run(before.subList(kept.size(), before.size()), stop.isLong());
       }
     }
+    history.beforeCommand();
     current.start();
+    history.afterCommand();
+    checkAlive(List.of(store.leader()), current);
     if (!store.leader().awaitResponse(Deadline.after(Duration.ZERO))) {
-      throw new TargetException(
-          "the leader does not respond any more; look in its log for a crash");
+      throw new TargetException("the leader serves no reads any more; look in its log");
     }
     if (history.wasEmptied()) {
       notChecked.add(
-          "Whether confirmed values outlast an outage: the leader lost all its data, as in a restart.");
+          "Whether confirmed values outlast an outage: the leader lost all its data when a follower was stopped or started, or the quorum was set.");
     }
+    awaitRejoin(history, current, refused);
+    checkAlive(store.nodes(), current);
     if (stop.equals(stops.get(0))) {
-      beginCatchUp(current, kept, during);
+      catchUp = new CatchUp(store, current, kept, during);
+    }
+  }
+
+  private void checkAlive(List<StoreNode> nodes, Outage ended) throws TargetException {
+    List<StoreNode> silent = store.silent(nodes);
+    if (!silent.isEmpty()) {
+      String names = StoreNode.names(silent);
+      evidence
+          .stability()
+          .crashed(
+              "The store crashed or hangs after the stop of "
+                  + ended.name()
+                  + ": no response from "
+                  + names
+                  + ".");
+      throw new TargetException("no response from " + names + "; look in the log for a crash");
     }
   }
 
@@ -137,51 +167,25 @@ final class OutageHistory {
     return next;
   }
 
-  /**
-   * Writes until the follower of the last outage takes writes again. Before that, a further stop
-   * would leave two followers out, and a correct store would miss its quorum.
-   *
-   * @return the keys of the last attempt; none if the follower was not seen to rejoin
-   */
-  private List<String> awaitRejoin(History history) throws TargetException {
-    StoreNode follower = outage == null ? null : outage.follower();
-    if (follower == null && store.quorum() < file.topology().followers()) {
+  /** The writes also let a leader notice what the follower has missed. */
+  private void awaitRejoin(History history, Outage ended, Rejoin.Refused refused)
+      throws TargetException {
+    if (ended.follower() == null && store.quorum() < file.topology().followers()) {
+      rejoined = false;
       gap = "this machine cannot see whether a restarted follower takes writes again";
-      return List.of();
+      return;
     }
-    Deadline deadline = Deadline.after(file.settle);
-    while (!neverRejoins) {
-      List<String> keys = history.create(KEYS_BEFORE);
-      // With w=N, a confirmation shows that all followers are back.
-      if (!keys.isEmpty() && (follower == null || receivesAny(follower, keys))) {
-        return keys;
-      }
-      store.client.pause(StoreClient.POLL);
-      if (deadline.hasPassed()) {
-        neverRejoins = true;
-        gap = "a restarted follower took no new write within " + Durations.format(file.settle);
-      }
+    var rejoin = new Rejoin(store, evidence, history, ended, refused);
+    rejoined = rejoin.run();
+    if (!rejoined) {
+      gap = "a restarted follower took no new write within " + Durations.format(file.settle);
     }
-    return List.of();
-  }
-
-  private boolean receivesAny(StoreNode follower, List<String> keys) throws TargetException {
-    Deadline delivered = Deadline.after(file.longestDelay().multipliedBy(2).plus(StoreClient.POLL));
-    while (follower.read(keys).map(Map::isEmpty).orElse(true)) {
-      if (delivered.hasPassed()) {
-        return false;
-      }
-      store.client.pause(StoreClient.POLL);
+    if (rejoin.leftKeysRefused()) {
+      notChecked.add(
+          "Writing a key again after a refused write: with the follower back, the store did not confirm that within "
+              + Durations.format(file.settle)
+              + ".");
     }
-    return true;
-  }
-
-  private void beginCatchUp(Outage ended, List<String> before, List<String> during) {
-    if (!during.isEmpty()) {
-      // Some leaders notice a follower's gap only with the next write.
-      store.client.await(store.client.write(store.client.newKey(), Trial.VALUE), file.patience());
-    }
-    catchUp = new CatchUp(store, ended, before, during);
   }
 
   private void judgeCatchUp() throws TargetException {

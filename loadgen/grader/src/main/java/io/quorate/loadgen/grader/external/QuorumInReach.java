@@ -139,6 +139,7 @@ final class QuorumInReach {
   private boolean isSteady(int needed) {
     return puts.confirmedInARow() >= needed
         && (!isLong || puts.sent() >= MIN_PUTS)
+        && clients.stream().noneMatch(client -> client.script.isOpening())
         && (!deletes.hasJustFailed() || deletes.isFailing());
   }
 
@@ -153,6 +154,7 @@ final class QuorumInReach {
       if (result.confirmed()) {
         tally.addConfirmed();
       } else {
+        clients.get(at).script.reopen();
         tally.addFailed(
             result.key(), result.write().sentNanos(), result.endNanos(), result.describe());
       }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +52,9 @@ final class QuorumOutOfReach {
    * Starts the follower at the end.
    *
    * @param confirmed keys from before the stop, to be overwritten and deleted
+   * @return the keys of the first writes
    */
-  void run(List<String> confirmed, boolean isLong) throws TargetException {
+  Rejoin.Refused run(List<String> confirmed, boolean isLong) throws TargetException {
     Duration period = Collections.min(List.of(file.settle, file.outage, MAX_PERIOD));
     Deadline enough = new Deadline(outage.stoppedNanos() + period.toNanos());
     history.read(outage.others(), confirmed);
@@ -63,6 +65,7 @@ final class QuorumOutOfReach {
       // The long stop has waited for the store's timeout. Here it may run during the start.
       outage.checkStillStopped();
       outage.start();
+      history.afterCommand();
     }
     judge(history.await(writes));
     boolean last = !isLong;
@@ -76,19 +79,31 @@ final class QuorumOutOfReach {
     if (!check.isDecided(store.quorum())) {
       check.addRefused(store.quorum(), outage.name(), sent, outage.nanos());
     }
+    history.beforeCommand();
     outage.start();
+    history.afterCommand();
     for (String key : confirmed) {
       history.check(key, outage.others(), outage.others());
     }
+    return new Rejoin.Refused(keys(writes, false), keys(writes, true));
   }
 
+  private static List<String> keys(List<History.Write> writes, boolean ofDeletes) {
+    return writes.stream()
+        .filter(write -> (write.value() == null) == ofDeletes)
+        .map(History.Write::key)
+        .toList();
+  }
+
+  /** Two keys are overwritten, so that a put can follow one refusal, and a delete the other. */
   private List<History.Write> firstWrites(List<String> confirmed) {
     List<History.Write> writes = new ArrayList<>(List.of(create()));
-    if (!confirmed.isEmpty()) {
-      writes.add(history.put(confirmed.get(0), Trial.VALUE));
-    }
-    if (confirmed.size() > 1 && usualDelete != null) {
-      writes.add(history.delete(confirmed.get(1)));
+    for (int at = 0; at < confirmed.size(); at++) {
+      if (at != 1) {
+        writes.add(history.put(confirmed.get(at), Trial.VALUE));
+      } else if (usualDelete != null) {
+        writes.add(history.delete(confirmed.get(at)));
+      }
     }
     return writes;
   }
@@ -121,8 +136,10 @@ final class QuorumOutOfReach {
       outage.checkStillStopped();
       if (isConfirmation(result)) {
         accuse(result);
-      } else if (result.key().equals(created.key())) {
-        Response usual = store.trial().confirmation();
+      } else if (file.success == null && !(result.isDelete() && history.wasEmptied())) {
+        Response usual =
+            result.isDelete() ? Objects.requireNonNull(usualDelete) : store.trial().confirmation();
+        check.addEvidence(store.quorum(), outage.name(), result.describe());
         check.addUnclear(store.quorum(), TargetException.printable(usual.describe()));
       }
     }

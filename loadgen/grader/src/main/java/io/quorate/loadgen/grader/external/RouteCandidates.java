@@ -131,6 +131,26 @@ final class RouteCandidates {
     return routes.stream().distinct().toList();
   }
 
+  /**
+   * A request like this delete, for which no store has a handler. A DELETE gets another method,
+   * because one handler may serve all paths. A POST gets another path of the same shape.
+   */
+  static String withoutHandler(String delete) {
+    return delete.startsWith("DELETE ")
+        ? delete.replaceFirst("DELETE", "PATCH")
+        : delete.replaceFirst("(?i)delete|remove|\\bdel\\b", "quorate_none");
+  }
+
+  /** Whether a store must look at the key to route this request. */
+  static boolean hasKeyInPath(String route) {
+    return target(route).split("\\?", 2)[0].contains("{key}");
+  }
+
+  /** The route without its path and query. */
+  static String methodAndBody(String route) {
+    return route.replaceFirst(" +\\S+", "");
+  }
+
   /** The path and the query. */
   private static String target(String route) {
     return route.split(" +", 3)[1];

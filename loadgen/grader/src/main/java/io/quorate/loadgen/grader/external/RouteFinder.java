@@ -8,18 +8,22 @@ import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.engine.client.HttpConnection;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.client.StopSignal;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a running store's routes. A write must be readable, and should replicate and overwrite. */
@@ -33,6 +37,7 @@ public final class RouteFinder {
   private static final String NO_ROUTE = "DELETE /quorate/no/such/route/{key}";
 
   private static final int MAX_WORKING_WRITES = 3;
+  private static final int WRITE_ATTEMPTS = 3;
   private static final int TIMED_WRITES = 8;
   private static final Duration SLACK = Duration.ofSeconds(2);
 
@@ -119,7 +124,8 @@ public final class RouteFinder {
 
   /**
    * The request after which the leader lacks a key, whatever the response says. Failing that, a
-   * DELETE that the store confirms, so that the verdict can say that it has no effect.
+   * request that the store confirms or fails at, so that the verdict can say that deletes do not
+   * work.
    */
   public Optional<String> findDelete(NodeUrl leader, String write, String read) {
     if (own.has("delete")) {
@@ -127,29 +133,61 @@ public final class RouteFinder {
     }
     String key = newKey();
     String bystander = newKey();
-    if (!writes(leader, write, key, VALUE) || !writes(leader, write, bystander, VALUE)) {
+    if (!writesAtLast(leader, write, key) || !writesAtLast(leader, write, bystander)) {
       return Optional.empty();
     }
     Optional<String> accepted = Optional.empty();
+    Optional<String> broken = Optional.empty();
+    Set<String> compared = new HashSet<>();
     for (String delete : RouteCandidates.deletes(describe(leader).json(), write, read)) {
       Response response = send(leader, delete, key, "");
-      if (lacks(leader, read, key)) {
-        return Optional.of(delete).filter(found -> has(leader, read, bystander, VALUE));
+      Response after = send(leader, read, key, "");
+      if (!response.arrived() && !after.arrived() && !stop.isRequested()) {
+        // The request has crashed the leader, or blocks it.
+        return Optional.of(delete);
+      }
+      if (StoreNode.isUp(after) && !shows(after, read, key, VALUE)) {
+        // A route that ignores a key in its query or body may be meant to clear the store.
+        return RouteCandidates.hasKeyInPath(delete) || has(leader, read, bystander, VALUE)
+            ? Optional.of(delete)
+            : broken;
       }
       if (accepted.isEmpty()
           && delete.startsWith("DELETE ")
           && Acknowledgements.isSuccess(response, null)
-          && !Arrays.equals(response.body(), send(leader, read, key, "").body())) {
+          && !Arrays.equals(response.body(), after.body())) {
         accepted = Optional.of(delete);
       }
+      // A comparison may take a whole timeout, so there is one for each kind of failure.
+      if (broken.isEmpty()
+          && isFailure(response)
+          && compared.add(RouteCandidates.methodAndBody(delete) + response.kind())
+          && !send(leader, RouteCandidates.withoutHandler(delete), newKey(), "")
+              .kind()
+              .equals(response.kind())) {
+        broken = Optional.of(delete);
+      }
     }
-    return accepted.filter(
-        delete -> !Acknowledgements.isSuccess(send(leader, NO_ROUTE, key, ""), null));
+    return broken.isPresent()
+        ? broken
+        : accepted.filter(
+            delete -> !Acknowledgements.isSuccess(send(leader, NO_ROUTE, key, ""), null));
   }
 
-  private boolean lacks(NodeUrl node, String read, String key) {
-    Response response = send(node, read, key, "");
-    return StoreNode.isUp(response) && !shows(response, read, key, VALUE);
+  /** Whether a handler may have failed. A status of 3xx, 4xx or 501 says that there is none. */
+  private static boolean isFailure(Response response) {
+    if (Acknowledgements.hasSuccessStatus(response)) {
+      return !Acknowledgements.isSuccess(response, null);
+    }
+    return !response.arrived()
+        || (response.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR
+            && response.status() != HttpURLConnection.HTTP_NOT_IMPLEMENTED);
+  }
+
+  /** A write may miss its quorum by chance. */
+  private boolean writesAtLast(NodeUrl leader, String write, String key) {
+    return IntStream.range(0, WRITE_ATTEMPTS)
+        .anyMatch(attempt -> writes(leader, write, key, VALUE));
   }
 
   /** The mean time until all followers have a write; empty if one does not get it. */

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.grader.external;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Another store with its current quorum, and the trial that has shown it to be up. */
@@ -51,6 +52,18 @@ final class RunningStore {
   /** The leader, then the followers that this machine can reach. */
   List<StoreNode> nodes() {
     return trial.nodes();
+  }
+
+  /** Those of the nodes that have crashed or hang. */
+  List<StoreNode> silent(List<StoreNode> nodes) throws TargetException {
+    Deadline deadline = Deadline.after(file.settle);
+    List<StoreNode> silent = new ArrayList<>();
+    for (StoreNode node : nodes) {
+      if (node.staysSilent(deadline)) {
+        silent.add(node);
+      }
+    }
+    return silent;
   }
 
   StoreNode leader() {

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.grader.external;
 
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** The endless writes of one client. The same seed gives the same steps. */
@@ -14,8 +15,11 @@ final class Script {
 
   private final SplittableRandom random;
 
-  /** Whether the client has a key yet. */
-  private boolean begun;
+  /** Every script begins with each operation, so that no seed leaves one out. */
+  private static final List<Step> OPENING = List.of(Step.CREATE, Step.PUT, Step.DELETE);
+
+  /** How many steps of the opening have been taken. */
+  private int opened;
 
   Script(SplittableRandom random) {
     this.random = random;
@@ -23,8 +27,15 @@ final class Script {
 
   Step next() {
     Step drawn = Step.values()[random.nextInt(Step.values().length)];
-    Step step = begun ? drawn : Step.CREATE;
-    begun = true;
-    return step;
+    return isOpening() ? OPENING.get(opened++) : drawn;
+  }
+
+  boolean isOpening() {
+    return opened < OPENING.size();
+  }
+
+  /** Repeats the opening, which shows whether an operation that has failed fails again. */
+  void reopen() {
+    opened = 0;
   }
 }

@@ -66,6 +66,17 @@ record StoreNode(
     return true;
   }
 
+  /** Whether no read gets a response, of any status, until the deadline. */
+  boolean staysSilent(Deadline deadline) throws TargetException {
+    for (int attempt = 1; !client.await(send(ANY_KEY)).arrived(); attempt++) {
+      client.pause(StoreClient.POLL);
+      if (attempt > 1 && deadline.hasPassed()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** 500 is how an unhandled KeyError looks. Higher statuses say that the node is not ready. */
   static boolean isUp(Response read) {
     return read.arrived() && read.status() < HttpURLConnection.HTTP_BAD_GATEWAY;

@@ -216,7 +216,7 @@ final class Trial {
       String name =
           url.equals(file.leader)
               ? Snapshot.LEADER
-              : "follower" + (file.followers.indexOf(url) + 1);
+              : Snapshot.follower(file.followers.indexOf(url) + 1);
       StoreNode node = new StoreNode(client, name, url, read.request(), path, usual);
       nodes.add(node);
       if (isOn(node)) {

@@ -29,9 +29,10 @@ public record Submission(String name, Path folder, Path results) {
   /**
    * Results of another edition are not reused. Those of the first name classmates, and only one
    * cause of a failure. Those of the second may pass a store that fails late in an outage. Those of
-   * the third rest on the stop of one follower, and on no delete.
+   * the third rest on the stop of one follower, and on no delete. Those of the fourth may pass a
+   * store whose deletes fail, or that loses writes after an outage.
    */
-  private static final int EDITION = 4;
+  private static final int EDITION = 5;
 
   /** The stores that earlier runs have begun to grade into this directory. */
   public static List<Submission> in(Path directory) throws IOException {

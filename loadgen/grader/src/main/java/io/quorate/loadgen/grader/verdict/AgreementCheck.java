@@ -30,6 +30,7 @@ public final class AgreementCheck {
     OLDER_OVERWRITES_NEWER(
         "An older write has overwritten a newer one: at a quorum at which lone writes reach every follower, concurrent writes to one key leave different values."),
     WRITES_MISSING("Some confirmed writes never reached a node."),
+    WRITE_AFTER_REFUSAL_LOST("After a refused write, followers do not apply the next write."),
     DIVERGED(
         "The nodes keep different values of a key. The newer write was either lost or overwritten.");
 
@@ -89,13 +90,29 @@ public final class AgreementCheck {
     }
   }
 
+  /** Adds a key whose write, after a refused one, running followers have not applied. */
+  public void addLostAfterRefusal(int quorum, String key, Snapshot settled, KeyLog log) {
+    compared++;
+    differing++;
+    examples.putIfAbsent(
+        Cause.WRITE_AFTER_REFUSAL_LOST,
+        new Example(
+            Writes.LONE,
+            "w=" + quorum + ": " + settled.describe(key),
+            log.timeline(key, quorum, settled)));
+  }
+
+  public boolean hasFailed() {
+    return differing > 0;
+  }
+
   /** Records that the nodes differed, but were still changing. */
   public void addUnsettled() {
     unsettled = true;
   }
 
   public Audit.Verdict judge() {
-    if (differing > 0) {
+    if (hasFailed()) {
       return failure();
     }
     if (unsettled) {

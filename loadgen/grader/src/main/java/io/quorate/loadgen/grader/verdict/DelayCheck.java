@@ -15,13 +15,33 @@ final class DelayCheck {
   /** The median distance from the median is normally two thirds of the standard deviation. */
   private static final double MIN_SPREAD = 0.15;
 
+  /** Constant latencies stay this close to their median, as a share of it. */
+  private static final double MAX_JITTER = 0.05;
+
   private DelayCheck() {}
 
   /** Whether the latencies are too uniform for the random delays that the model assumes. */
   static boolean variesTooLittle(WaitModel model, List<Probe> probes) {
-    double medianMs = Probe.median(probes, Probe::latencyMs);
-    return Probe.median(probes, probe -> Math.abs(probe.latencyMs() - medianMs))
+    return spreadMs(probes)
         < MIN_SPREAD * Probe.median(probes, probe -> model.at(probe.quorum()).deviationMs());
+  }
+
+  /**
+   * Whether each quorum has one latency, although the model expects a range. Each follower may have
+   * a constant delay of its own.
+   */
+  static boolean isConstant(WaitModel model, List<Probe> probes) {
+    return Probe.byQuorum(probes).values().stream()
+        .allMatch(
+            same ->
+                variesTooLittle(model, same)
+                    && spreadMs(same) < MAX_JITTER * Probe.median(same, Probe::latencyMs));
+  }
+
+  /** The median distance of the latencies from their median. */
+  private static double spreadMs(List<Probe> probes) {
+    double medianMs = Probe.median(probes, Probe::latencyMs);
+    return Probe.median(probes, probe -> Math.abs(probe.latencyMs() - medianMs));
   }
 
   /** The observation that points to another range, as the first half of a sentence. */

@@ -19,9 +19,10 @@ public final class DeleteCheck {
     DELETES_IGNORED("The leader still has a key whose delete it has confirmed."),
     DELETES_NOT_REPLICATED("A follower keeps a key that the leader has deleted."),
     WRITE_AFTER_DELETE_LOST("A node lacks a value that was written after a delete of its key."),
+    WRITE_AFTER_DELETE_FAILS("Puts of deleted keys fail, although other puts succeed."),
     DELETES_OUT_OF_ORDER(
         "A put and a delete of one key at the same moment leave the nodes with different results."),
-    DELETES_SKIP_QUORUM("It refuses a put that cannot reach its quorum, but confirms a delete.");
+    DELETES_SKIP_QUORUM("It confirms a delete before w followers have applied it.");
 
     private final String summary;
 
@@ -84,6 +85,10 @@ public final class DeleteCheck {
     examples.putIfAbsent(Cause.DELETES_FAIL, new Example(line, timeline));
   }
 
+  public void addFailingPuts(String line, Timeline timeline) {
+    examples.putIfAbsent(Cause.WRITE_AFTER_DELETE_FAILS, new Example(line, timeline));
+  }
+
   /** Adds a delete that was confirmed without its quorum, unless no delete reaches a follower. */
   public void addUnsafe(String line, Timeline timeline) {
     if (!examples.containsKey(Cause.DELETES_IGNORED)
@@ -101,9 +106,13 @@ public final class DeleteCheck {
     return !examples.isEmpty();
   }
 
-  /** Whether the store confirms deletes, so that more of them can show something. */
+  /**
+   * Whether the store confirms deletes and the puts after them, so that more can show something.
+   */
   public boolean works() {
-    return confirmed > 0 && !examples.containsKey(Cause.DELETES_FAIL);
+    return confirmed > 0
+        && !examples.containsKey(Cause.DELETES_FAIL)
+        && !examples.containsKey(Cause.WRITE_AFTER_DELETE_FAILS);
   }
 
   /**

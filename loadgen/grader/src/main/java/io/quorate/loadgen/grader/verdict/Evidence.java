@@ -30,6 +30,9 @@ public final class Evidence {
   /** The verdicts of the experiments that decide on their own. */
   private final Map<Question, Audit.Verdict> decided = new EnumMap<>(Question.class);
 
+  /** Replaces the verdict on the quorum, which the probes give for a store without restarts. */
+  private Audit.@Nullable Verdict lostAfterRestart;
+
   /** Whether the store is known not to have the constant quorum N. */
   private boolean constantRuledOut;
 
@@ -99,6 +102,30 @@ public final class Evidence {
     }
   }
 
+  /**
+   * Adds a write that was confirmed in the name of a restarted follower, which never applied it.
+   */
+  public void addLostAfterRestart(
+      int quorum, String follower, String key, Snapshot settled, KeyLog log) {
+    lostAfterRestart =
+        new Audit.Verdict(
+                Audit.Outcome.FAIL,
+                "lost_after_restart",
+                "After the restart of "
+                    + follower
+                    + ", it confirmed a write with w="
+                    + quorum
+                    + " that fewer followers had applied.",
+                List.of(settled.contradiction(key, quorum, log)))
+            .withTimeline(log.timeline(key, quorum, settled));
+  }
+
+  /** Whether a put has returned too early. A further example would be the same fault. */
+  public boolean hasShortfall() {
+    return lostAfterRestart != null
+        || probes.stream().anyMatch(probe -> probe.isShort(delays.followers()));
+  }
+
   public boolean needsConcurrentRound(int quorum, int attempts) {
     return quorum == Collections.max(quorums) && concurrency.needsRound(attempts, probes);
   }
@@ -144,7 +171,9 @@ public final class Evidence {
     Map<Question, Audit.Verdict> verdicts = new EnumMap<>(Question.class);
     Audit.Verdict latency = LatencyCheck.judge(delays, probes);
     verdicts.put(Question.LATENCY, latency);
-    verdicts.put(Question.QUORUM, QuorumCheck.judge(delays, probes));
+    verdicts.put(
+        Question.QUORUM,
+        lostAfterRestart == null ? QuorumCheck.judge(delays, probes) : lostAfterRestart);
     verdicts.put(Question.AGREEMENT, agreement.judge());
     verdicts.put(Question.RETENTION, retention.judge());
     verdicts.put(Question.CONCURRENCY, concurrency.judge(probes, latency));

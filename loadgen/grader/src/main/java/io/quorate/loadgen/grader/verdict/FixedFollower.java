@@ -3,6 +3,8 @@ package io.quorate.loadgen.grader.verdict;
 import io.quorate.charts.Topology;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Recognizes a leader that always waits for one follower, and for the fastest of the others. The
@@ -38,9 +40,18 @@ final class FixedFollower {
       return Optional.empty();
     }
     return Optional.of(
-        "One follower had each of "
+        neverLate(all, read)
+            + " had each of "
             + read.size()
             + " writes when it returned, although the others took turns at being late.");
+  }
+
+  /** The names of the followers that no probe has found without its write. */
+  static String neverLate(int followers, List<Probe> probes) {
+    return IntStream.rangeClosed(1, followers)
+        .mapToObj(Snapshot::follower)
+        .filter(name -> probes.stream().noneMatch(probe -> probe.lacking().contains(name)))
+        .collect(Collectors.joining(", "));
   }
 
   /** A follower that is merely faster than the others has every write too, but delays none. */

@@ -68,8 +68,20 @@ public final class LatencyCheck {
         ? timed
         : WaitModel.shownByReads(delays, probes)
             .map(model -> verdict(Audit.Outcome.FAIL, model, ""))
+            .or(() -> constantDelay(WaitModel.correct(delays)).map(this::wrongDelay))
             .or(() -> DelayCheck.otherRange(delays, probes).map(this::wrongDelay))
             .orElse(timed);
+  }
+
+  /** The observation, unless the store's overhead may be all that the latencies show. */
+  private Optional<String> constantDelay(WaitModel model) {
+    return delays.maxMs() >= MIN_DELAY_TO_FAIL_MS
+            && Probe.median(probes, Probe::readMs)
+                < SMALL_OVERHEAD * Probe.median(probes, Probe::latencyMs)
+            && DelayCheck.isConstant(model, probes)
+        ? Optional.of(
+            "The delays are constant: at each quorum, nearly all writes take the same time")
+        : Optional.empty();
   }
 
   private Audit.Verdict judgeByTime() {
@@ -90,14 +102,17 @@ public final class LatencyCheck {
                 model ->
                     correct.logLikelihood() - Fit.of(model, probes, anyMs).logLikelihood()
                         >= MARGIN_TO_PASS)) {
-      return verdict(
-          Audit.Outcome.PASS,
-          correct.model(),
+      String slowness =
           correct.overheadMs() < smallMs + readMs
               ? ""
               : " Each takes about "
                   + Numbers.brief(correct.overheadMs())
-                  + " ms more than predicted: the store is slow, or its delays are longer than the target file says.");
+                  + " ms more than predicted: the store is slow, or its delays are longer than the target file says.";
+      return verdict(
+          Audit.Outcome.PASS,
+          correct.model(),
+          constantDelay(correct.model()).map(observation -> " " + observation + ".").orElse("")
+              + slowness);
     }
     if (delays.maxMs() < MIN_DELAY_TO_FAIL_MS) {
       return hidden();
@@ -202,19 +217,30 @@ public final class LatencyCheck {
   }
 
   private Audit.Verdict accusation(WaitModel mistake) {
+    Optional<String> constant = constantDelay(mistake);
+    if (constant.isPresent()) {
+      return wrongDelay(constant.get());
+    }
     if (DelayCheck.variesTooLittle(mistake, probes)) {
       return wrongDelay(
           "Nearly every write takes about "
               + Numbers.brief(Probe.median(probes, Probe::latencyMs))
               + " ms, as with a constant delay");
     }
-    boolean blind = probes.stream().noneMatch(probe -> probe.readAll(delays.followers()));
-    return verdict(
-        Audit.Outcome.FAIL,
-        mistake,
-        blind
-            ? " Not all followers could be read, so this holds only if the target file's delay is right."
-            : "");
+    if (probes.stream().noneMatch(probe -> probe.readAll(delays.followers()))) {
+      return verdict(
+          Audit.Outcome.FAIL,
+          mistake,
+          " Not all followers could be read, so this holds only if the target file's delay is right.");
+    }
+    if (mistake.kind() == WaitModel.Kind.FIXED_ORDER) {
+      String names = FixedFollower.neverLate(delays.followers(), probes);
+      return verdict(
+          Audit.Outcome.FAIL,
+          mistake,
+          names.isEmpty() ? "" : " It always waits for " + names + ".");
+    }
+    return verdict(Audit.Outcome.FAIL, mistake, "");
   }
 
   private Audit.Verdict fixedFollower(String observation) {

@@ -48,6 +48,10 @@ public final class Remedies {
           "Usually the quorum is copied at start-up, or the request changes a local variable or has another field name. Read the current setting for each write, and check the quorum line of the target file.";
       case "too_few_followers" ->
           "Usually the leader counts itself or failed calls as acknowledgements, or a follower responds before it stores the value or after it has ignored it. Count only successful responses, and let a follower respond after it has stored the write.";
+      case "lost_after_restart" ->
+          "Usually a follower applies writes in sequence, so after a restart it waits for those that it has missed, but acknowledges the later ones that it queues. Acknowledge a write only after applying it, and compare versions for each key or fetch the missed writes.";
+      case "write_after_refusal_lost" ->
+          "Usually the leader undoes a refused write by restoring the earlier version, and then uses a version again that some followers already have. Never reuse a version: leave the refused write in place, or restore the earlier value under a new version.";
       case "older_overwrites_newer" ->
           "Usually the followers apply writes in the order of arrival, or versions come from a clock or are assigned outside the leader's lock. Give each write the next number while the leader stores it under one lock, and let a follower replace a value only with a higher version.";
       case "writes_missing" ->
@@ -66,8 +70,8 @@ public final class Remedies {
           "Usually the handler replicates the delete without applying it on the leader, or reads do not check the mark of a deleted key. Apply the delete on the leader, and let every read treat a deleted key as missing.";
       case "deletes_not_replicated" ->
           "Usually the leader removes only its own copy, or the followers ignore a message without a value or a new version. Replicate a delete like a put, with the next version.";
-      case "write_after_delete_lost" ->
-          "Usually a delete also removes the key's version on the leader, so the next put starts at 1 and the followers ignore it. Take versions from one counter, or keep the version of a deleted key.";
+      case "write_after_delete_lost", "write_after_delete_fails" ->
+          "Usually a delete also removes the key's version on the leader, so the next put starts at 1 and the followers ignore or refuse it. Take versions from one counter, or keep the version of a deleted key.";
       case "deletes_out_of_order" ->
           "Usually a follower forgets the version of a deleted key, so a late put brings the key back, or it applies a late delete without comparing versions. Give a delete the next version, store it as a tombstone, and keep the higher version as for a put.";
       case "deletes_skip_quorum" ->
@@ -81,7 +85,7 @@ public final class Remedies {
       case "writes_fail" ->
           "Usually a handler throws when requests overlap, or calls to the followers time out because the limit is close to the delay or includes a pool's queue. Find the first error in the store's log, and keep timeouts well above the longest delay.";
       case "accepts_writes" ->
-          "Usually all nodes run the same write handler without checking their role, or the leader replicates through the clients' route. Give replication its own route, and let a follower refuse a client's write with 403, or forward it to the leader.";
+          "Usually all nodes run the same handler for puts or deletes without checking their role, or the leader replicates through the clients' route. Give replication its own route, and let a follower refuse a client's write with 403, or forward it to the leader.";
       case "needs_all_followers" ->
           "Usually the exception of one failed call fails the whole request, the leader counts finished requests instead of successful ones, or the leader waits for or retries a follower that it does not need. Catch each call's error, and respond as soon as w other calls have succeeded.";
       case "counts_finished" ->

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public record Snapshot(List<String> keys, Map<String, Map<String, String>> nodes) {
   public static final String LEADER = "leader";
 
+  /** The name of a follower, by its position in the target file, from 1. */
+  public static String follower(int number) {
+    return "follower" + number;
+  }
+
   /** The keys that the leader lacks without a delete, or on which a follower differs from it. */
   public List<String> differing(KeyLog log) {
     Map<String, String> leader = nodes.get(LEADER);
@@ -45,7 +50,7 @@ public record Snapshot(List<String> keys, Map<String, Map<String, String>> nodes
         .toList();
   }
 
-  @Nullable String value(String node, String key) {
+  public @Nullable String value(String node, String key) {
     return nodes.getOrDefault(node, Map.of()).get(key);
   }
 

@@ -133,15 +133,42 @@ final class ProbeChecksTest {
         List<String> lacking =
             IntStream.range(0, 4)
                 .filter(n -> others[n] > waitMs + 15)
-                .mapToObj(n -> "f" + n)
+                .mapToObj(n -> Snapshot.follower(n < 2 ? n + 1 : n + 2))
                 .toList();
         probes.add(new Probe(quorum, "key", waitMs + 10, 5, 5 - lacking.size(), lacking, ""));
       }
-      String found = LatencyCheck.judge(DELAYS, probes).finding();
-      assertThat(found.equals("fixed_follower"))
+      Audit.Verdict found = LatencyCheck.judge(DELAYS, probes);
+      assertThat(found.finding().equals("fixed_follower"))
           .as("seed %s: %s", seed, found)
           .isEqualTo(share > 0);
+      assertThat(found.summary().contains("follower3 had each")).isEqualTo(share > 0);
     }
+  }
+
+  /** The delay of follower n is {@code firstMs + (n - 1) * stepMs}. */
+  @ParameterizedTest
+  @CsvSource({"50,0", "500,0", "3000,0", "166,166", "500,80", "100,20"})
+  void constantDelaysAreNamedAndFailNoStore(int firstMs, int stepMs) {
+    List<Probe> probes = new ArrayList<>();
+    for (int at = 0; at < 75; at++) {
+      int quorum = 1 + at % 5;
+      List<String> lacking =
+          IntStream.rangeClosed(quorum + 1, stepMs == 0 ? 0 : 5)
+              .mapToObj(Snapshot::follower)
+              .toList();
+      double latencyMs = firstMs + (quorum - 1) * stepMs + 5 + at % 3;
+      probes.add(new Probe(quorum, "key", latencyMs, 3, 5 - lacking.size(), lacking, ""));
+    }
+    Audit.Verdict verdict = LatencyCheck.judge(DELAYS, probes);
+    assertThat(verdict.summary()).contains("The delays are constant");
+    assertThat(verdict.outcome()).isNotEqualTo(Audit.Outcome.FAIL);
+  }
+
+  @Test
+  void narrowerRangeIsNotCalledConstant() {
+    List<Probe> probes = probes(WaitModel.Kind.FOLLOWS_QUORUM, Machine.IDLE, 1);
+    assertThat(LatencyCheck.judge(Topology.uniform(5, 0, 20_000), probes).summary())
+        .doesNotContain("constant");
   }
 
   @Test
