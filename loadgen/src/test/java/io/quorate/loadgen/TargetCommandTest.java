@@ -280,7 +280,8 @@ final class TargetCommandTest {
       assertThat(sweep.findings()).startsWith("1 ").endsWith("writes_missing");
       assertThat(Files.readString(sweep.results().resolve(Report.PAGE)))
           .contains(
-              "class=\"timeline\"", "missing on follower", "What to change", "hold different data");
+              "class=\"timeline\"", "missing on follower", "What to change", "hold different data")
+          .containsSubsequence("Fail: the store failed", "hold different data");
     }
   }
 

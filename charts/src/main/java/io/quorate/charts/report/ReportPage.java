@@ -70,6 +70,9 @@ final class ReportPage {
             : audit.store()
                 + (sweep.hasOnlyVerdicts() ? ": verdicts" : ": what each write quorum costs"));
     html.element("p", title, "class", "lead");
+    if (audit != null) {
+      VerdictSection.headline(html, audit);
+    }
     for (String warning : Caption.warnings(sweep)) {
       html.element("p", warning, "class", "warning", "role", "alert");
     }

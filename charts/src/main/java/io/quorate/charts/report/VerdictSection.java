@@ -9,8 +9,12 @@ import java.util.List;
 final class VerdictSection {
   private VerdictSection() {}
 
-  static void write(Html html, Audit audit, double longestDelayMs) {
+  /** The overall outcome, which precedes even the page's warnings. */
+  static void headline(Html html, Audit audit) {
     html.element("p", audit.headline(), "class", "sentence");
+  }
+
+  static void write(Html html, Audit audit, double longestDelayMs) {
     audit
         .worstFirst()
         .forEach(each -> write(html, audit, each.getKey(), each.getValue(), longestDelayMs));

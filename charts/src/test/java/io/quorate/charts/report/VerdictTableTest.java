@@ -65,6 +65,7 @@ final class VerdictTableTest {
     String outcome = "Fail: the store failed 1 of 4 checks.";
     assertThat(audit.lines(false)).startsWith(outcome, Question.DELETES.text());
     Html html = new Html();
+    VerdictSection.headline(html, audit);
     VerdictSection.write(html, audit, 0);
     assertThat(html.toString())
         .containsSubsequence(outcome, Question.DELETES.text(), Question.LATENCY.text());

@@ -90,10 +90,6 @@ record Coverage(TargetFile file) {
               + (urls.isEmpty() ? "" : " (" + urls + ")")
               + ". Publish their ports, and list their URLs in the target file.");
     }
-    if (file.topology().maxMs() > 0 && file.topology().minMs() == file.topology().maxMs()) {
-      notes.add(
-          "The delays are constant, so all followers respond together, and latency cannot show how many of them a write waits for. Give the store a range of delays, such as 0 to 1000 ms.");
-    }
     if (firstFailure != null) {
       notes.add(
           Numbers.count(unconfirmedWrites, "write")

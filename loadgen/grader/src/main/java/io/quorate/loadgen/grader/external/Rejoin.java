@@ -167,7 +167,8 @@ final class Rejoin {
       last = deadline.hasPassed();
       store.client.pause(StoreClient.POLL);
       // A write that got no response may have replaced the value since.
-      Map<String, String> leader = store.leader().read(List.of(key)).orElse(null);
+      Map<String, String> leader =
+          history.read(List.of(store.leader()), List.of(key)).nodes().get(Snapshot.LEADER);
       lacking = leader == null ? List.of() : history.lacking(key, leader.get(key), lacking);
     }
     if (lacking.isEmpty()) {

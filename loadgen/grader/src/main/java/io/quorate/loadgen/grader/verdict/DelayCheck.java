@@ -15,6 +15,9 @@ final class DelayCheck {
   /** The median distance from the median is normally two thirds of the standard deviation. */
   private static final double MIN_SPREAD = 0.15;
 
+  /** As {@link #MIN_SPREAD}, but for each quorum. A busy machine spreads constant delays too. */
+  private static final double CONSTANT_SPREAD = 0.3;
+
   /** Constant latencies stay this close to their median, as a share of it. */
   private static final double MAX_JITTER = 0.05;
 
@@ -31,11 +34,13 @@ final class DelayCheck {
    * a constant delay of its own.
    */
   static boolean isConstant(WaitModel model, List<Probe> probes) {
-    return Probe.byQuorum(probes).values().stream()
+    return Probe.byQuorum(probes).entrySet().stream()
         .allMatch(
             same ->
-                variesTooLittle(model, same)
-                    && spreadMs(same) < MAX_JITTER * Probe.median(same, Probe::latencyMs));
+                spreadMs(same.getValue())
+                    < Math.min(
+                        CONSTANT_SPREAD * model.at(same.getKey()).deviationMs(),
+                        MAX_JITTER * Probe.median(same.getValue(), Probe::latencyMs)));
   }
 
   /** The median distance of the latencies from their median. */

@@ -68,9 +68,19 @@ public final class LatencyCheck {
         ? timed
         : WaitModel.shownByReads(delays, probes)
             .map(model -> verdict(Audit.Outcome.FAIL, model, ""))
+            .or(this::declaredConstant)
             .or(() -> constantDelay(WaitModel.correct(delays)).map(this::wrongDelay))
             .or(() -> DelayCheck.otherRange(delays, probes).map(this::wrongDelay))
             .orElse(timed);
+  }
+
+  private Optional<Audit.Verdict> declaredConstant() {
+    return delays.minMs() == delays.maxMs() && delays.maxMs() > 0
+        ? Optional.of(
+            inconclusive(
+                "delay_mismatch",
+                "The delays are constant, so all followers respond together, and latency cannot show how many of them a write waits for. Draw each delay at random from a range, such as 0 to 1000 ms."))
+        : Optional.empty();
   }
 
   /** The observation, unless the store's overhead may be all that the latencies show. */

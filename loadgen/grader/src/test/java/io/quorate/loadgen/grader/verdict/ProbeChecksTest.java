@@ -162,6 +162,10 @@ final class ProbeChecksTest {
     Audit.Verdict verdict = LatencyCheck.judge(DELAYS, probes);
     assertThat(verdict.summary()).contains("The delays are constant");
     assertThat(verdict.outcome()).isNotEqualTo(Audit.Outcome.FAIL);
+    if (stepMs == 0) {
+      assertThat(LatencyCheck.judge(Topology.uniform(5, firstMs, firstMs), probes).summary())
+          .contains("The delays are constant");
+    }
   }
 
   @Test
