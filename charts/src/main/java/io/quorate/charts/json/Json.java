@@ -2,17 +2,13 @@ package io.quorate.charts.json;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
   public static final JsonMapper MAPPER =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .addDecorator((factory, generator) -> new PlainDecimals(generator))
-                  .build())
+      JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .annotationIntrospector(new RecordIntrospector())
           .addModule(NumberDeserializer.module())
@@ -64,19 +57,11 @@ public final class Json {
 
   /** The value on one line. */
   public static String compact(Object value) {
-    return write(MAPPER.writer(), value);
+    return MAPPER.valueToTree(value).toString();
   }
 
   /** The value indented, with a final line break. */
   public static String pretty(Object value) {
-    return write(MAPPER.writerWithDefaultPrettyPrinter(), value) + "\n";
-  }
-
-  private static String write(ObjectWriter writer, Object value) {
-    try {
-      return writer.writeValueAsString(value);
-    } catch (JsonProcessingException unmappable) {
-      throw new UncheckedIOException(unmappable);
-    }
+    return MAPPER.valueToTree(value).toPrettyString() + "\n";
   }
 }

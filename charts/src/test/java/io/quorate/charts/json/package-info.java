@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.charts.json;
-
-import org.jspecify.annotations.NullMarked;
