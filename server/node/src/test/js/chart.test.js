@@ -41,6 +41,12 @@ test('ordinary differences from the prediction get no notice', () => {
   assert.equal(overloadNotice(medians(55, 70, 110, 145, 180), PREDICTED, 200), '', 'one quorum of five');
   assert.equal(overloadNotice(medians(5), medians(1), 200), '', 'the usual cost of a write');
   assert.equal(overloadNotice(medians(300), medians(0), 200), '', 'no injected delay');
-  assert.equal(overloadNotice(medians(300), medians(100), 5), '', 'too few writes');
-  assert.equal(overloadNotice(medians(Infinity), medians(100), 200), '', 'a follower that is gone');
+  assert.equal(overloadNotice([{ p50: 170, p99: NaN }], [{ p50: 100, p99: 180 }], 10), '', 'chance among few writes');
+  assert.equal(overloadNotice([{ p50: 900, p99: NaN }], [{ p50: 100, p99: 180 }], 2), '', 'too few writes');
+  assert.equal(overloadNotice(medians(Infinity), medians(Infinity), 200), '', 'a follower that is gone');
+});
+
+test('a machine that is too busy for many writes, or for any in time, gets the notice', () => {
+  assert.match(overloadNotice([{ p50: 900, p99: NaN }], [{ p50: 100, p99: 180 }], 10), /is probably busy/);
+  assert.match(overloadNotice(medians(Infinity), medians(100), 200), /is probably busy/);
 });

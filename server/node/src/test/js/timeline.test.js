@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ClusterHistory } from '../../main/resources/io/quorate/http/page/history.js';
-import { incidentsOf, leaderlessText } from '../../main/resources/io/quorate/http/page/incidents.js';
+import { incidentsOf, leaderlessText, mainIncident } from '../../main/resources/io/quorate/http/page/incidents.js';
 import { lanesOf } from '../../main/resources/io/quorate/http/page/lanes.js';
 
-/** @import { EventReport, Fault, Role, RoleSpan, TimelineNode } from '../../main/resources/io/quorate/http/page/types.js' */
+/** @import { ClusterEvent, EventReport, Fault, Role, RoleSpan, TimelineNode } from '../../main/resources/io/quorate/http/page/types.js' */
 
 const ALWAYS = { from_ms: 0, to_ms: Infinity };
 
@@ -132,4 +132,53 @@ test('a page that opens during an outage counts from its beginning, and marks wh
   assert.equal(leaderlessText([ended]), 'Waiting for a leader');
   assert.match(incidentsOf(history, ALWAYS)[1]?.text ?? '', /for at least 88 s so far/);
   assert.ok(lanesOf(history, [], ALWAYS)[0]?.segments.find(({ kind }) => kind === 'down')?.isLowerBound);
+});
+
+/** @type {(node: string, kind: string, time: number, fields?: Partial<ClusterEvent>) => ClusterEvent} */
+const event = (id, kind, time, fields) => ({
+  id: `${id} ${kind} ${time}`,
+  time_ms: time,
+  node: id,
+  kind,
+  warning: false,
+  text: kind,
+  count: 1,
+  epoch: 2,
+  ...fields,
+});
+
+test('the close-up keeps the outage that the user has caused, until the user causes another incident', () => {
+  const outages = [1000, 3000, 8000].map(from => ({
+    from_ms: from,
+    to_ms: from + 500,
+    ongoing: false,
+    estimated: false,
+  }));
+  const faults = [
+    { at_ms: 1100, nodes: ['a'], text: 'killed', breaks: true },
+    { at_ms: 7900, nodes: ['a'], text: 'started', breaks: false },
+  ];
+  const incidents = incidentsOf(merged({ outages }), ALWAYS);
+  assert.equal(mainIncident(incidents, [])?.startMs, 8000);
+  assert.equal(mainIncident(incidents, faults)?.startMs, 1000);
+  const cut = { at_ms: 7000, nodes: ['b'], text: 'cut off', breaks: true };
+  assert.equal(mainIncident(incidents, [...faults, cut])?.startMs, 8000);
+
+  const events = [
+    event('b', 'election_started', 5000, { cause: 'promotion_or_transfer' }),
+    event('b', 'election_won', 5050),
+  ];
+  assert.equal(mainIncident(incidentsOf(merged({ outages, events }), ALWAYS), faults)?.startMs, 5000);
+});
+
+test('the number of votes agrees with their names', () => {
+  /** @param {string[]} voters */
+  const textWith = voters => {
+    const votes = voters.map(id => event(id, 'vote', 5000, { candidate: 'a' }));
+    const won = event('a', 'election_won', 5010, { votes: 3, needed: 3 });
+    return incidentsOf(merged({ events: [...votes, won] }), ALWAYS)[0]?.text;
+  };
+  assert.equal(textWith(['a', 'b', 'c']), 'a won the election for epoch 2 with 3 votes (3 needed): b, c and itself.');
+  assert.match(textWith(['a', 'b', 'c', 'd']) ?? '', /with 4 votes \(3 needed\): b, c, d and itself/);
+  assert.match(textWith(['a', 'b']) ?? '', /with 3 votes \(3 needed\): b, 1 not on record and itself/);
 });

@@ -7,7 +7,9 @@ const COUNTS = ['received', 'out_of_order', 'skipped'];
 const MIXED = Infinity;
 
 export class ArrivalsTable {
-  constructor(container) {
+  /** @param {string} period says which time the table covers */
+  constructor(container, period = 'while this page has shown these delays') {
+    this.period = period;
     this.container = container;
     this.byQuorum = new Map();
     /** The quorums of the writes that were sampled since the last counts. */
@@ -47,6 +49,6 @@ export class ArrivalsTable {
       row('td', [w === MIXED ? 'mixed' : `${w}`, count(received), `${count(late)} (${Math.round((100 * late) / received)} %)`, count(skipped)]));
     this.container.replaceChildren(
       element('p', {}, `If the last arrival won, followers would now disagree with the leader on ${counted(keys, 'key')}.`),
-      rows.length ? element('table', {}, element('caption', {}, 'The writes of all clients, while this page has shown these delays'), row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
+      rows.length ? element('table', {}, element('caption', {}, `The writes of all clients, ${this.period}`), row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
   }
 }

@@ -58,10 +58,12 @@ export class ClusterPicture {
     this.svg = container.appendChild(shape('svg', {}));
     this.menu = new NodeMenu(container, id => this.focus(id));
     this.journey = new Journey(text);
-    onWidth(container, width => {
-      this.width = width;
-      this.update();
-    });
+    onWidth(container, width => this.setWidth(width));
+  }
+
+  setWidth(width) {
+    this.width = width;
+    this.update();
   }
 
   show({ status, writes }) {

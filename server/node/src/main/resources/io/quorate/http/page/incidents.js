@@ -5,9 +5,17 @@ import { intervalOf, overlap } from './history.js';
 import { compareIds, shortName } from './names.js';
 
 /** @import { ClusterHistory } from './history.js' */
-/** @import { ClusterEvent, Interval, Outage } from './types.js' */
+/** @import { ClusterEvent, Fault, Interval, Outage } from './types.js' */
 
-/** @typedef {{startMs: number, range: Interval, title: string, text: string}} Incident */
+/**
+ * @typedef {object} Incident
+ * @property {number} startMs
+ * @property {number} endMs
+ * @property {boolean} isRequested whether a switchover or a promotion has decided it
+ * @property {Interval} range what the close-up shows
+ * @property {string} title
+ * @property {string} text
+ */
 
 /** Of a longer outage, the close-up shows only the end, where the election is. */
 const MAX_SHOWN_MS = 4000;
@@ -15,6 +23,9 @@ const MIN_MARGIN_MS = 40;
 
 /** An event this close to an outage belongs to it. */
 const SLACK_MS = 100;
+
+/** The nodes notice a fault within this time. */
+const MAX_REACTION_MS = 5000;
 const RESULTS = ['election_won', 'election_failed', 'election_blocked'];
 
 /**
@@ -31,6 +42,22 @@ export function incidentsOf(history, range) {
     ...outages.map(outage => ofOutage(outage, history.events)),
     ...otherElections.map(won => ofElection(won, history.events)),
   ].toSorted((one, other) => one.startMs - other.startMs);
+}
+
+/**
+ * The incident to show unless the user chooses one: the latest. After a playground's faults, it is the latest that the
+ * user has caused, because a busy machine adds stalls of its own.
+ * @param {Incident[]} incidents oldest first
+ * @param {Fault[]} faults
+ */
+export function mainIncident(incidents, faults) {
+  const caused = faults
+    .filter(fault => fault.breaks)
+    .map(({ at_ms: at }) => incidents.find(({ startMs, endMs }) => at <= endMs && startMs <= at + MAX_REACTION_MS))
+    .filter(incident => incident !== undefined);
+  return caused.length === 0
+    ? incidents.at(-1)
+    : incidents.findLast(incident => incident.isRequested || caused.includes(incident));
 }
 
 /**
@@ -66,6 +93,8 @@ function ofOutage(outage, events) {
   const claim = ongoing && estimated ? 'No leader is known to confirm writes' : 'No leader could confirm writes';
   return {
     startMs: from,
+    endMs: to,
+    isRequested: result !== undefined && isRequested(result, events),
     range: ongoing ? { ...withMargins(from, to), to_ms: to } : withMargins(Math.max(from, to - MAX_SHOWN_MS), to),
     title: `Outage ${ongoing ? 'since' : 'at'} ${clockTime(from)}`,
     text: `${claim} for ${length}.\n${result ? describe(result, events) : ''}`,
@@ -78,9 +107,11 @@ function ofOutage(outage, events) {
  * @returns {Incident}
  */
 function ofElection(won, events) {
-  const from = startOf(won, events);
+  const from = startOf(won, events)?.time_ms ?? won.time_ms;
   return {
     startMs: from,
+    endMs: won.time_ms,
+    isRequested: isRequested(won, events),
     range: withMargins(Math.max(from, won.time_ms - MAX_SHOWN_MS), won.time_ms),
     title: `Election at ${clockTime(from)}`,
     text: describe(won, events),
@@ -92,24 +123,39 @@ function ofElection(won, events) {
  * @param {ClusterEvent[]} events
  */
 function startOf({ node, time_ms: end }, events) {
-  return (
-    events.findLast(event => event.kind === 'election_started' && event.node === node && event.time_ms <= end)
-      ?.time_ms ?? end
-  );
+  return events.findLast(event => event.kind === 'election_started' && event.node === node && event.time_ms <= end);
 }
 
 /**
  * @param {ClusterEvent} result
  * @param {ClusterEvent[]} events
  */
+function isRequested(result, events) {
+  return startOf(result, events)?.cause === 'promotion_or_transfer';
+}
+
+/**
+ * The winner stops counting once it has enough votes, and a voter's record dies with the voter. So the text of an
+ * ordinary win counts the votes that it names, which are also the arrows in the chart.
+ * @param {ClusterEvent} result
+ * @param {ClusterEvent[]} events
+ */
 function describe(result, events) {
+  const { kind, node, epoch, votes = 0, needed = Infinity } = result;
+  if (kind !== 'election_won' || votes < needed) {
+    return `${shortName(node)} ${nodeText(result.text)}.`;
+  }
   const voters = events
-    .filter(event => event.kind === 'vote' && event.epoch === result.epoch && event.candidate === result.node)
-    .filter(vote => vote.node !== result.node)
-    .map(vote => shortName(vote.node))
-    .toSorted(compareIds);
-  const votes = voters.length > 0 ? ` Votes came from ${[...new Set(voters)].join(', ')} and itself.` : '';
-  return `${shortName(result.node)} ${nodeText(result.text)}.${votes}`;
+    .filter(event => event.kind === 'vote' && event.epoch === epoch && event.candidate === node && event.node !== node)
+    .map(vote => shortName(vote.node));
+  const names = [...new Set(voters)].toSorted(compareIds);
+  const count = Math.max(votes, names.length + 1);
+  const unnamed = count - names.length - 1;
+  const others = unnamed > 0 ? [...names, `${unnamed} not on record`] : names;
+  const won = `${shortName(node)} won the election for epoch ${epoch}`;
+  return others.length === 0
+    ? `${won} with its own vote.`
+    : `${won} with ${count} votes (${needed} needed): ${others.join(', ')} and itself.`;
 }
 
 /**

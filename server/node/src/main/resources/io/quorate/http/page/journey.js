@@ -11,7 +11,7 @@ export class Journey {
     this.text = text;
     this.next = null;
     this.reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-    this.play();
+    this.isPlaying = false;
   }
 
   /** Sets the shapes to animate: a lane for each follower, by id, and the leader's confirmation. */
@@ -25,16 +25,18 @@ export class Journey {
   /** Sets the write to show next. Its acknowledgements are in the order of these followers. */
   queue(write, followers) {
     this.next = write ? { write, followers } : null;
+    if (!this.isPlaying) this.play();
   }
 
   async play() {
-    for (;;) {
-      const next = this.next;
+    this.isPlaying = true;
+    while (this.next) {
+      const { write, followers } = this.next;
       this.next = null;
-      const lanes = next?.followers.map(id => this.stage?.lanes.get(id));
-      if (lanes?.every(Boolean)) await this.animate(next.write, lanes);
-      else await new Promise(done => setTimeout(done, 200));
+      const lanes = followers.map(id => this.stage?.lanes.get(id));
+      if (this.stage && lanes.every(Boolean)) await this.animate(write, lanes);
     }
+    this.isPlaying = false;
   }
 
   /** Animates one write's round trip to each follower, until the slowest has acknowledged. */
@@ -52,7 +54,8 @@ export class Journey {
     lanes.forEach(lane => this.label(lane, ...lane.plain));
     const pending = new Set(times.keys());
     const begin = performance.now();
-    const jump = this.reducedMotion.matches || document.hidden;
+    // A picture outside the document is drawn for a saved session.
+    const jump = this.reducedMotion.matches || document.hidden || !this.text.isConnected;
     return new Promise(done => {
       const step = () => {
         if (stage !== this.stage) {

@@ -14,6 +14,7 @@ import { HealthView } from './healthview.js';
 import { ClusterHistory } from './history.js';
 import { leaderlessText } from './incidents.js';
 import { Keys } from './keys.js';
+import { LagMarker } from './lag.js';
 import { Leadership } from './leadership.js';
 import { learnNames, shortName, withShortNames } from './names.js';
 import { electionShortfall, writeShortfall } from './outage.js';
@@ -61,6 +62,7 @@ const clusterHistory = new ClusterHistory();
 export const timeline = new Timeline(clusterHistory);
 const eventList = new EventList(clusterHistory);
 const staleNotice = new StaleNotice();
+const lagMarker = new LagMarker();
 new ActivityView();
 new Keys();
 export const health = new HealthView();
@@ -88,16 +90,6 @@ function nameFollowers({ id, leader_url: url, followers = [] }) {
     follower.name = idsByUrl.get(follower.url) ?? follower.id;
   }
   learnNames([id, ...followers.map(follower => follower.name)]);
-}
-
-/** Under load, every follower lacks the newest writes. One is behind if it lacks any that are this old. */
-const BEHIND_MS = 400;
-let versions = [];
-function markBehind({ epoch, last_version: version, followers = [] }) {
-  const now = performance.now();
-  versions = [...versions.filter(seen => seen.epoch === epoch), { epoch, version, at: now }];
-  while (versions.length > 1 && now - versions[1].at >= BEHIND_MS) versions.shift();
-  for (const follower of followers) follower.behind = follower.lag > 0 && follower.acknowledged_version < versions[0].version;
 }
 
 function headline({ id, serving, health = [], followers = [] }) {
@@ -166,7 +158,7 @@ follow(
     guard.start(figures);
     setDefaultView(guard.isLab || injectsDelay(figures.config) ? 'lab' : 'cluster');
     nameFollowers(figures.status);
-    markBehind(figures.status);
+    lagMarker.mark(figures.status, performance.now());
     const shortfall = writeShortfall(figures.status, remedy());
     setSummary(headline(figures.status), shortfall);
     health.setLeader({ state: 'live', status: figures.status, shortfall });

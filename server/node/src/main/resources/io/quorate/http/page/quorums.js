@@ -10,6 +10,9 @@ const WINDOW_MS = 30_000;
 /** The first writes are left out: the nodes and the browser are still busy with opening the page. */
 const OPENING_MS = 2000;
 
+/** The leader reports a write up to this long after its last acknowledgement. */
+const REPORT_DELAY_MS = 500;
+
 /** With fewer writes, the 99th percentile would be just the slowest one. */
 const MIN_WRITES_FOR_P99 = 100;
 
@@ -35,10 +38,12 @@ export class QuorumChart {
     this.start = null;
     this.notice = element('p', { id: 'overload', class: 'feedback', role: 'status' });
     container.after(this.notice);
-    onWidth(container, width => {
-      this.width = width;
-      this.draw();
-    });
+    onWidth(container, width => this.setWidth(width));
+  }
+
+  setWidth(width) {
+    this.width = width;
+    this.draw();
   }
 
   /** The current curve; null before the first figures. */
@@ -59,8 +64,8 @@ export class QuorumChart {
     return this.start && !areSameDelays(this.start.delays, this.delays) ? this.start : null;
   }
 
-  show(figures) {
-    const now = performance.now();
+  /** @param now when the figures arrived, in milliseconds */
+  show(figures, now = performance.now()) {
     const { status, config, writes } = figures;
     const followers = status.followers?.length ?? 0;
     if (this.epoch !== status.epoch) this.writes = [];
@@ -71,7 +76,7 @@ export class QuorumChart {
     });
     if (!areSameDelays(delays, this.delays)) {
       // Writes that are still in flight had the old delays.
-      this.measuresFrom = now + (this.delays ? Math.max(0, ...this.delays.flat()) : OPENING_MS);
+      this.measuresFrom = now + (this.delays ? Math.max(0, ...this.delays.flat()) + REPORT_DELAY_MS : OPENING_MS);
       this.delays = delays;
       this.expected = predicted(delays);
       this.writes = [];

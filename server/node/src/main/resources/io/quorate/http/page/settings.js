@@ -16,6 +16,25 @@ const EVERY_MS = 50;
 /** How long the failure of a change is shown. The controls show the real settings afterwards, too. */
 const PROBLEM_SHOWN_MS = 8000;
 
+/** Keeps the choice under "Delay of" through a reload. Otherwise the next move of a slider would change all links. */
+const CHOSEN_LINK = 'quorate delay of';
+
+function storedLink() {
+  try {
+    return sessionStorage.getItem(CHOSEN_LINK) ?? '';
+  } catch {
+    return '';
+  }
+}
+
+function storeLink(id) {
+  try {
+    sessionStorage.setItem(CHOSEN_LINK, id);
+  } catch {
+    // The browser blocks storage, so the choice lasts until a reload.
+  }
+}
+
 function nearest(ms) {
   return STEPS.reduce((best, step, index) => (Math.abs(step - ms) < Math.abs(STEPS[best] - ms) ? index : best), 0);
 }
@@ -74,7 +93,7 @@ export class Settings {
     this.quorum = slider('Write quorum w: wait for', 1, w => this.propose(this.quorum.row, () => ({ write_quorum: w })), w => `${w} of ${counted(Number(this.quorum.input.max), 'follower')}`);
     this.automatic = element('input', { type: 'checkbox', onchange: () => this.propose(this.automaticRow, config => ({ write_quorum: this.automatic.checked ? 'auto' : config.write_quorum })) });
     this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
-    this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showValues() }, element('option', { value: '' }, 'all links'));
+    this.links = element('select', { 'aria-label': 'Links', onchange: () => this.chooseLink(this.links.value) }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
     this.maxDelay = slider('to', STEPS.length - 1, () => this.changeDelays(this.maxDelay), index => inMs(STEPS[index]), 'Injected delay, up to');
     this.ownDelays = element('small', { id: 'own-delays' });
@@ -107,8 +126,17 @@ export class Settings {
     this.isAutomatic = status.write_quorum_mode === 'automatic';
     this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
+      const chosen = this.links.value || storedLink();
       this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...status.followers.map(({ id, name }) => element('option', { value: id }, shortName(name))));
+      this.chooseLink(ids.includes(chosen) ? chosen : '');
     }
+    this.showValues();
+  }
+
+  /** @param {string} id of the follower whose delay the sliders set; empty for all links */
+  chooseLink(id) {
+    this.links.value = id;
+    storeLink(id);
     this.showValues();
   }
 

@@ -1,13 +1,11 @@
 // The timeline: the last minutes, and a close-up of one outage or election, which is too short to see among them.
 
-import { byId, onWidth, setText, shape } from './dom.js';
+import { byId, onWidth, setText } from './dom.js';
 import { clockTime, sentence } from './format.js';
-import { incidentsOf } from './incidents.js';
-import { LaneChart } from './lanechart.js';
-import { lanesOf } from './lanes.js';
+import { incidentsOf, mainIncident } from './incidents.js';
 import { render } from './render.js';
+import { closeUpChart, overviewChart, PLOT_HEIGHT } from './timelinecharts.js';
 import { currentView } from './views.js';
-import { drawWrites, writeChartHeight } from './writechart.js';
 
 /** @import { ClusterHistory } from './history.js' */
 /** @import { Incident } from './incidents.js' */
@@ -15,7 +13,6 @@ import { drawWrites, writeChartHeight } from './writechart.js';
 
 const MINUTE_MS = 60_000;
 const MAX_MINUTES = 10;
-const PLOT_HEIGHT = 96;
 
 /** An exercise must fit on one screen with its timeline. */
 const EXERCISE_PLOT_HEIGHT = 56;
@@ -34,7 +31,7 @@ export class Timeline {
   /** @type {number | undefined} Undefined until the user chooses. */
   #minutes;
 
-  /** @type {number | undefined} A time in the incident that the user has chosen; undefined to follow the latest. */
+  /** @type {number | undefined} A time in the incident that the user has chosen; undefined to follow the main one. */
   #chosenMs;
 
   /** @param {ClusterHistory} history */
@@ -95,16 +92,18 @@ export class Timeline {
 
   #incidents() {
     const all = incidentsOf(this.#history, this.#range(MAX_MINUTES));
-    const distances = all.map(incident => Math.abs(incident.startMs - (this.#chosenMs ?? this.#history.nowMs)));
-    return { all, chosen: distances.indexOf(Math.min(...distances)) };
+    const main = mainIncident(all, this.#faults);
+    const wantedMs = this.#chosenMs ?? main?.startMs ?? 0;
+    const distances = all.map(incident => Math.abs(incident.startMs - wantedMs));
+    return { all, main, chosen: distances.indexOf(Math.min(...distances)) };
   }
 
   /** @param {-1 | 1} direction */
   #step(direction) {
-    const { all, chosen } = this.#incidents();
+    const { all, main, chosen } = this.#incidents();
     const next = all[chosen + direction];
     if (next) {
-      this.#chosenMs = next === all.at(-1) ? undefined : next.startMs;
+      this.#chosenMs = next === main ? undefined : next.startMs;
       this.#redraw();
     }
   }
@@ -138,35 +137,18 @@ export class Timeline {
    * @param {Incident | undefined} incident
    */
   #drawOverview(range, incident) {
-    const lanes = lanesOf(this.#history, this.#faults, range);
     const plot = this.#overview.closest('#exercise') ? EXERCISE_PLOT_HEIGHT : PLOT_HEIGHT;
-    const chart = new LaneChart(lanes, range, {
-      width: this.#overview.clientWidth,
-      top: writeChartHeight(plot),
-      hasNames: true,
-    });
-    const label =
-      'The rate and latency of writes, and the role of each node. The list of events has the changes as text.';
-    const parts = [
-      chart.draw(this.#history),
-      drawWrites(this.#history.writes, chart.scale, plot),
-      incident && chart.highlight(incident.range),
-    ];
-    render(this.#overview, shape('svg', { height: chart.height, role: 'img', 'aria-label': label }, ...parts));
+    const layout = { width: this.#overview.clientWidth, plot };
+    render(this.#overview, overviewChart(this.#history, this.#faults, range, incident, layout));
   }
 
   /** @param {Incident} incident */
-  #drawCloseUp({ startMs, range, title, text }) {
-    setText(byId('close-up-title'), title);
-    setText(byId('close-up-text'), text);
+  #drawCloseUp(incident) {
+    setText(byId('close-up-title'), incident.title);
+    setText(byId('close-up-text'), incident.text);
     // Beside the overview, the lanes line up with its names.
     const hasNames = this.#closeUp.offsetLeft === this.#overview.offsetLeft;
-    const chart = new LaneChart(lanesOf(this.#history, this.#faults, range), range, {
-      width: this.#closeUp.clientWidth,
-      top: 0,
-      hasNames,
-    });
-    const attributes = { height: chart.height, role: 'img', 'aria-labelledby': 'close-up-text' };
-    render(this.#closeUp, shape('svg', attributes, chart.draw(this.#history, startMs)));
+    const layout = { width: this.#closeUp.clientWidth, hasNames };
+    render(this.#closeUp, closeUpChart(this.#history, this.#faults, incident, layout));
   }
 }

@@ -87,6 +87,9 @@
  * @property {number} count
  * @property {number} [epoch]
  * @property {string} [candidate]
+ * @property {string} [cause]
+ * @property {number} [votes]
+ * @property {number} [needed]
  * @property {number} [duration_ms]
  * @property {boolean} [ongoing]
  */
@@ -177,5 +180,6 @@
 
 /**
  * A fault that the user of a playground has injected or undone. A fault without nodes concerns all.
- * @typedef {{at_ms: number, nodes: string[], text: string, state?: 'stopped' | 'paused' | 'runs'}} Fault
+ * `breaks` is false if it was undone.
+ * @typedef {{at_ms: number, nodes: string[], text: string, state?: 'stopped' | 'paused' | 'runs', breaks?: boolean}} Fault
  */
