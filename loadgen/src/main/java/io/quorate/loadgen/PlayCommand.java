@@ -29,7 +29,9 @@ final class PlayCommand extends LoadCommand {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "the page's port (default ${DEFAULT-VALUE}); 0: any free port")
+      description =
+          "the first port, for the page (default ${DEFAULT-VALUE}); the nodes take the next free"
+              + " ones. 0: any free ports")
   private String port = "8079";
 
   @Option(names = "--no-browser", description = "only print the page's URL")

@@ -144,6 +144,17 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     driver().switchTo().newWindow(WindowType.TAB);
   }
 
+  /** Opens a window beside the current one, and continues in it. Returns the former's handle. */
+  String newWindow() {
+    String former = driver().getWindowHandle();
+    driver().switchTo().newWindow(WindowType.WINDOW);
+    return former;
+  }
+
+  void switchToWindow(String handle) {
+    driver().switchTo().window(handle);
+  }
+
   /** The text of the first element; empty if there is none. */
   String text(String selector) {
     for (int attempt = 1; ; attempt++) {

@@ -2,6 +2,7 @@ package io.quorate.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.process.Launcher;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,6 +79,21 @@ final class PlaygroundPage implements AfterEachCallback {
 
   void resetWith(String button) {
     browser.clickButton(button);
+    awaitReset();
+  }
+
+  /** Freezes a node without the playground's knowledge, so that no reset can end meanwhile. */
+  void whileANodeIsFrozen(Runnable steps) throws IOException {
+    long pid = Objects.requireNonNull(play).children().findFirst().orElseThrow().pid();
+    Launcher.signal("STOP", pid);
+    try {
+      steps.run();
+    } finally {
+      Launcher.signal("CONT", pid);
+    }
+  }
+
+  void awaitReset() {
     Eventually.asserted(
         RESET_LIMIT,
         () ->

@@ -15,19 +15,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** A cluster to play with, its clients, its checker and its page. */
 public final class Play {
 
   private static final Duration POLL = Duration.ofMillis(500);
+  private static final int DEFAULT_NODE_PORT = 8_080;
+  private static final int MAX_PORT = 65_535;
+  private static final int SEARCHED_PORTS = 920;
 
   private Play() {}
 
   /**
    * Runs until the user stops it.
    *
-   * @param port of the page
+   * @param port of the page; the nodes take the next free ones
    * @return the exit status
    */
   public static int run(Topology topology, int port, boolean opensBrowser, CommandContext context)
@@ -38,7 +42,7 @@ public final class Play {
             topology.followers(),
             null,
             DelayRange.of(topology),
-            firstOfFree(topology.followers() + 1),
+            firstNodePort(port, topology.followers() + 1),
             scratch.resolve("output"),
             Map.of("TEST_DOOR", "true"),
             scratch.resolve("data"),
@@ -85,15 +89,27 @@ public final class Play {
     }
   }
 
-  /** The first of {@code count} consecutive free ports: nodes must restart on the same ports. */
-  private static int firstOfFree(int count) throws CommandException {
-    for (int first = 8_080; first < 9_000; first += count) {
-      if (IntStream.range(first, first + count).allMatch(LoopbackPort::isFree)) {
-        return first;
-      }
+  /**
+   * The first of {@code count} consecutive free ports: nodes must restart on the same ports. They
+   * follow the page's port, unless that is 0 or too few are free after it.
+   */
+  static int firstNodePort(int pagePort, int count) throws CommandException {
+    OptionalInt afterPage = pagePort == 0 ? OptionalInt.empty() : firstOfFree(pagePort + 1, count);
+    if (afterPage.isPresent()) {
+      return afterPage.getAsInt();
     }
-    throw CommandException.failed(
-        "there are no " + count + " free ports in a row from 8080 to 9000");
+    return firstOfFree(DEFAULT_NODE_PORT, count)
+        .orElseThrow(
+            () ->
+                CommandException.failed(
+                    "there are no " + count + " free ports in a row; choose others with --port"));
+  }
+
+  private static OptionalInt firstOfFree(int from, int count) {
+    int last = Math.min(from + SEARCHED_PORTS, MAX_PORT + 1 - count);
+    return IntStream.iterate(from, first -> first <= last, first -> first + count)
+        .filter(first -> IntStream.range(first, first + count).allMatch(LoopbackPort::isFree))
+        .findFirst();
   }
 
   /** Opens the page in a browser, if the system has a command for that. */

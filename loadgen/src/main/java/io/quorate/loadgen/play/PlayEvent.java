@@ -32,14 +32,21 @@ final class PlayEvent {
   record Fault(String text, double atMs) {}
 
   /** A fault in the cluster's timeline, at a Unix time. */
-  record Mark(long atMs, List<String> nodes, String text, Playground.@Nullable State state) {}
+  record Mark(
+      long atMs,
+      List<String> nodes,
+      String text,
+      Playground.@Nullable State state,
+      boolean breaks) {}
 
   private PlayEvent() {}
 
-  static String json(Playground playground, SessionChecker.Verdict verdict) {
+  static String json(
+      Playground playground, SessionChecker.Verdict verdict, PlayReset.Progress reset) {
     Map<String, Object> event = new LinkedHashMap<>();
     event.put("nodes", playground.nodes().stream().map(PlayEvent::node).toList());
     event.put("began_ms", playground.beganMillis());
+    event.put("reset", reset);
     event.put("faults", marks(playground.events()));
     event.put("operations", verdict.operations());
     event.put("confirmed", verdict.confirmed());
@@ -57,7 +64,10 @@ final class PlayEvent {
   private static List<Mark> marks(List<Playground.Event> events) {
     return events.stream()
         .skip(Math.max(0, events.size() - MAX_MARKS))
-        .map(event -> new Mark(event.unixMillis(), event.nodes(), event.text(), event.state()))
+        .map(
+            event ->
+                new Mark(
+                    event.unixMillis(), event.nodes(), event.text(), event.state(), event.breaks()))
         .toList();
   }
 

@@ -14,12 +14,20 @@ import io.quorate.loadgen.engine.cluster.LinkDelays;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Returns a playground to its start: no faults, the first leader and its settings, no keys and no
  * findings. Nodes keep running where possible, because a cold JVM distorts the chart. Thread-safe.
  */
 final class PlayReset {
+
+  /**
+   * The state of the latest reset, for pages that have not requested it.
+   *
+   * @param problem null unless the reset has failed
+   */
+  record Progress(boolean running, @Nullable String problem) {}
 
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(45);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
@@ -33,6 +41,7 @@ final class PlayReset {
   private final List<NodeUrl> firstFollowers;
   private final JsonNode firstConfig;
   private final Request firstSettings;
+  private volatile Progress progress = new Progress(false, null);
 
   /** Takes the cluster's current leader and settings as the start. */
   PlayReset(
@@ -76,14 +85,30 @@ final class PlayReset {
     }
   }
 
-  synchronized void run() throws CommandException {
-    traffic.stop();
+  Progress progress() {
+    return progress;
+  }
+
+  /**
+   * @param before runs while the cluster and the checker are still as the student has left them
+   * @param after runs once the cluster is restored, or the reset has failed
+   */
+  synchronized void run(Runnable before, Runnable after) throws CommandException {
+    progress = new Progress(true, null);
+    String problem = null;
     try {
+      before.run();
+      traffic.stop();
       playground.undoFaults();
       awaitRestored();
       playground.restartTimeline();
+    } catch (CommandException failed) {
+      problem = failed.getMessage();
+      throw failed;
     } finally {
+      after.run();
       traffic.start();
+      progress = new Progress(false, problem);
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.loadgen.play;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -52,13 +54,18 @@ final class PlayServer implements AutoCloseable {
   private static final Pattern FORCED =
       Pattern.compile("\"epoch\":(\\d+),\"leader\".*?\"unclean\":true");
 
+  /** The query with which a page names its exercise. */
+  private static final Pattern EXERCISE = Pattern.compile("exercise=(?:none|(\\d{1,2}))");
+
   private final Playground playground;
   private final Supplier<SessionChecker.Verdict> verdict;
   private final PlayReset reset;
   private final SessionLog log = new SessionLog(System::nanoTime);
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
+  private final ActionDetector actions = new ActionDetector();
   private final FiguresReader figuresReader;
+  private final TimelineRecorder timelineRecorder;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> Threads.daemon("page", task));
   private final Transport transport = new Transport(Credentials.NONE);
@@ -70,18 +77,8 @@ final class PlayServer implements AutoCloseable {
     this.playground = playground;
     this.verdict = verdict;
     this.reset = reset;
-    this.figuresReader =
-        new FiguresReader(
-            transport,
-            playground::runningNodes,
-            json -> {
-              Matcher forced = FORCED.matcher(json);
-              if (forced.find()) {
-                playground.recordForcedPromotion(forced.group(1));
-              }
-              log.add("figures", json);
-              figures.send(json);
-            });
+    this.figuresReader = new FiguresReader(transport, playground::runningNodes, this::onFigures);
+    this.timelineRecorder = new TimelineRecorder(transport, this::preferredNode, log);
     this.server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.setExecutor(threads);
@@ -90,8 +87,20 @@ final class PlayServer implements AutoCloseable {
 
   void start() {
     threads.execute(figuresReader);
-    threads.execute(new TimelineRecorder(transport, this::preferredNode, log));
+    threads.execute(timelineRecorder);
     server.start();
+  }
+
+  private void onFigures(String json) {
+    Matcher forced = FORCED.matcher(json);
+    if (forced.find()) {
+      playground.recordForcedPromotion(forced.group(1));
+    }
+    if (actions.showsAction(Json.parse(json.getBytes(StandardCharsets.UTF_8)), System.nanoTime())) {
+      log.attempts().recordAction();
+    }
+    log.add("figures", json);
+    figures.send(json);
   }
 
   String url() {
@@ -116,6 +125,7 @@ final class PlayServer implements AutoCloseable {
             playground.nodes().stream().map(node -> node.url().port()).sorted().toList();
         respond(exchange, OK, "text/markdown; charset=utf-8", PageFiles.labSheet(ports));
       } else if (path.equals("/play/session.html")) {
+        updateRecording();
         exchange
             .getResponseHeaders()
             .set("content-disposition", "attachment; filename=\"quorate-session.html\"");
@@ -159,21 +169,29 @@ final class PlayServer implements AutoCloseable {
   }
 
   /**
-   * {@code reset}, {@code nodes/NAME/ACTION}, {@code links/ONE/OTHER/cut} or {@code
-   * links/ONE/OTHER/mend}, where OTHER may be {@code all}.
+   * {@code select}, {@code reset}, {@code nodes/NAME/ACTION}, {@code links/ONE/OTHER/cut} or {@code
+   * links/ONE/OTHER/mend}, where OTHER may be {@code all}. Each may name the page's exercise in its
+   * query, and {@code select} does nothing else.
    */
   private void act(HttpExchange exchange, String[] segments) throws IOException {
+    if (!exchange.getRequestMethod().equals("POST")) {
+      respond(exchange, BAD_REQUEST, "text/plain", "send a POST");
+      return;
+    }
+    selectExercise(exchange.getRequestURI());
     String problem = "there is nothing here";
     try {
-      if (!exchange.getRequestMethod().equals("POST")) {
-        problem = "send a POST";
+      if (segments.length == 1 && segments[0].equals("select")) {
+        problem = "";
       } else if (segments.length == 1 && segments[0].equals("reset")) {
-        reset.run();
+        reset.run(this::beforeReset, log.attempts()::endReset);
         problem = "";
       } else if (segments.length == 3 && segments[0].equals("nodes")) {
+        log.attempts().recordAction();
         String rejection = playground.act(segments[1], segments[2]);
         problem = rejection == null ? "" : rejection;
       } else if (segments.length == 4 && segments[0].equals("links")) {
+        log.attempts().recordAction();
         playground.link(segments[1], segments[2], segments[3].equals("cut"));
         problem = "";
       }
@@ -182,6 +200,26 @@ final class PlayServer implements AutoCloseable {
     }
     publish();
     respond(exchange, problem.isEmpty() ? OK : BAD_REQUEST, "text/plain", problem);
+  }
+
+  private void selectExercise(URI requested) {
+    Matcher query = EXERCISE.matcher(String.valueOf(requested.getQuery()));
+    if (query.matches()) {
+      String number = query.group(1);
+      log.attempts()
+          .select(number == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(number)));
+    }
+  }
+
+  private void beforeReset() {
+    updateRecording();
+    log.attempts().beginReset();
+  }
+
+  /** The pages poll more often than the recorder, so a student may have seen later events. */
+  private void updateRecording() {
+    publish();
+    timelineRecorder.poll();
   }
 
   /** The node that knows most about the leader, or else any running one. */
@@ -225,7 +263,7 @@ final class PlayServer implements AutoCloseable {
 
   /** Publishes the node states and the checker's verdict to all pages. */
   void publish() {
-    String json = PlayEvent.json(playground, verdict.get());
+    String json = PlayEvent.json(playground, verdict.get(), reset.progress());
     log.add("play", json);
     plays.send(json);
   }

@@ -34,15 +34,25 @@ final class Playground {
    * @param unixMillis on the clock of the nodes' events
    * @param nodes the ids of the affected nodes
    * @param state what those nodes do from now on; null if that is unchanged
+   * @param breaks true for a fault, false for its end
    */
   record Event(
-      long nanos, long unixMillis, List<String> nodes, String text, @Nullable State state) {
+      long nanos,
+      long unixMillis,
+      List<String> nodes,
+      String text,
+      @Nullable State state,
+      boolean breaks) {
     Event {
       nodes = List.copyOf(nodes);
     }
 
-    static Event now(List<String> nodes, String text, @Nullable State state) {
-      return new Event(System.nanoTime(), System.currentTimeMillis(), nodes, text, state);
+    static Event fault(List<String> nodes, String text, @Nullable State state) {
+      return new Event(System.nanoTime(), System.currentTimeMillis(), nodes, text, state, true);
+    }
+
+    static Event repair(List<String> nodes, String text, @Nullable State state) {
+      return new Event(System.nanoTime(), System.currentTimeMillis(), nodes, text, state, false);
     }
 
     String describe() {
@@ -158,7 +168,7 @@ final class Playground {
   synchronized void recordForcedPromotion(String epoch) {
     if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
       damaged = true;
-      events.add(Event.now(List.of(), "epoch " + epoch + ": forced promotion", null));
+      events.add(Event.fault(List.of(), "epoch " + epoch + ": forced promotion", null));
     }
   }
 
@@ -178,17 +188,17 @@ final class Playground {
         if (state != State.RUNS) {
           return id + " is not running";
         }
-        event = Event.now(List.of(id), "paused", State.PAUSED);
+        event = Event.fault(List.of(id), "paused", State.PAUSED);
         signal("STOP", node);
         paused.add(name);
       }
       case "resume" -> {
-        event = Event.now(List.of(id), "resumed", State.RUNS);
+        event = Event.repair(List.of(id), "resumed", State.RUNS);
         signal("CONT", node);
         paused.remove(name);
       }
       case "kill" -> {
-        event = Event.now(List.of(id), "killed", State.STOPPED);
+        event = Event.fault(List.of(id), "killed", State.STOPPED);
         node.kill();
         paused.remove(name);
       }
@@ -196,11 +206,11 @@ final class Playground {
         if (state != State.STOPPED) {
           return id + " is already running";
         }
-        event = Event.now(List.of(id), "started", State.RUNS);
+        event = Event.repair(List.of(id), "started", State.RUNS);
         node.restart();
       }
       case "empty" -> {
-        event = Event.now(List.of(id), "emptied", State.RUNS);
+        event = Event.fault(List.of(id), "emptied", State.RUNS);
         damaged = true;
         wipe(node);
         node.restart();
@@ -287,10 +297,12 @@ final class Playground {
   private Event linkEvent(String one, String other, boolean cut) throws CommandException {
     String id = url(node(one)).authority();
     if (other.equals("all")) {
-      return Event.now(List.of(id), cut ? "cut off" : "reconnected", null);
+      return cut
+          ? Event.fault(List.of(id), "cut off", null)
+          : Event.repair(List.of(id), "reconnected", null);
     }
     List<String> ends = List.of(id, url(node(other)).authority());
-    return Event.now(ends, cut ? "link cut" : "link repaired", null);
+    return cut ? Event.fault(ends, "link cut", null) : Event.repair(ends, "link repaired", null);
   }
 
   /** Sends the pending repairs, and all cuts, because a restarted node has forgotten its own. */

@@ -25,9 +25,11 @@ import java.util.zip.GZIPOutputStream;
 /**
  * Records the events sent to the page, for offline replay from a single file. Thread-safe.
  *
- * <p>The file's recording is {@code {"endMs": ..., "parts": [{"fromMs": ..., "gzip": ...}]}}. Each
- * part holds about a minute, as Base64 of a compressed array of {@code [milliseconds, kind,
- * event]}. Times count from the start of the session.
+ * <p>The file's recording is {@code {"endMs": ..., "parts": [{"fromMs": ..., "gzip": ...}],
+ * "olderParts": [...], "attempts": [...]}}. Each part holds about a minute, as Base64 of a
+ * compressed array of {@code [milliseconds, kind, event]}. The older parts are too old for the
+ * replay, and stay for the charts of an {@link Attempts.Attempt}. Times count from the start of the
+ * session.
  */
 final class SessionLog {
 
@@ -48,7 +50,7 @@ final class SessionLog {
   private static final long KEPT_MILLIS = Duration.ofHours(3).toMillis();
   private static final long PART_MILLIS = Duration.ofMinutes(1).toMillis();
 
-  /** Of the writes in an event, this many are kept. */
+  /** Of an event's writes, the last so many are kept, and all with a quorum of their own. */
   private static final int MAX_WRITES = 12;
 
   /** The page shows three digits of a latency. */
@@ -58,7 +60,9 @@ final class SessionLog {
 
   private final LongSupplier nanoClock;
   private final long beginNanos;
+  private final Attempts attempts = new Attempts(this::nowMillis);
   private final Deque<Part> parts = new ArrayDeque<>();
+  private final List<Part> olderParts = new ArrayList<>();
 
   /** The events that are in no part yet, each as JSON. */
   private final List<String> events = new ArrayList<>();
@@ -73,11 +77,19 @@ final class SessionLog {
     this.beginNanos = nanoClock.getAsLong();
   }
 
+  Attempts attempts() {
+    return attempts;
+  }
+
+  private long nowMillis() {
+    return Duration.ofNanos(nanoClock.getAsLong() - beginNanos).toMillis();
+  }
+
   synchronized void add(String kind, String json) {
-    long millis = Duration.ofNanos(nanoClock.getAsLong() - beginNanos).toMillis();
+    long millis = nowMillis();
     if (millis - fromMillis >= PART_MILLIS) {
       parts.add(pack());
-      parts.removeIf(part -> part.toMillis() < millis - KEPT_MILLIS);
+      expirePartsBefore(millis - KEPT_MILLIS);
       events.clear();
       fromMillis = millis;
     }
@@ -89,13 +101,25 @@ final class SessionLog {
     endMillis = millis;
   }
 
+  private void expirePartsBefore(long millis) {
+    while (!parts.isEmpty() && parts.element().toMillis() < millis) {
+      olderParts.add(parts.remove());
+    }
+    List<Attempts.Attempt> kept = attempts.all();
+    olderParts.removeIf(
+        part -> kept.stream().noneMatch(one -> one.needs(part.fromMillis(), part.toMillis())));
+  }
+
   private static void shrinkFigures(JsonNode figures) {
     for (String field : OMITTED_FIELDS) {
       figures.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
     }
     if (figures.path("writes") instanceof ArrayNode writes) {
-      while (writes.size() > MAX_WRITES) {
-        writes.remove(0);
+      JsonNode defaultQuorum = figures.path("config").path("write_quorum");
+      for (int index = writes.size() - MAX_WRITES - 1; index >= 0; index--) {
+        if (writes.get(index).path("w").equals(defaultQuorum)) {
+          writes.remove(index);
+        }
       }
       writes.forEach(write -> round(write.withArrayProperty("ack_us")));
     }
@@ -129,14 +153,31 @@ final class SessionLog {
             "endMs",
             endMillis,
             "parts",
-            all.stream()
-                .map(part -> Map.of("fromMs", part.fromMillis(), "gzip", part.gzip()))
-                .toList()));
+            describe(all),
+            "olderParts",
+            describe(olderParts),
+            "attempts",
+            attempts.all().stream().map(SessionLog::describe).toList()));
+  }
+
+  private static List<Map<String, Object>> describe(List<Part> parts) {
+    return parts.stream()
+        .map(part -> Map.<String, Object>of("fromMs", part.fromMillis(), "gzip", part.gzip()))
+        .toList();
+  }
+
+  private static Map<String, Object> describe(Attempts.Attempt attempt) {
+    return Map.of(
+        "exercise", attempt.exercise(),
+        "fromMs", attempt.fromMs(),
+        "firstActionMs", attempt.firstActionMs(),
+        "shownMs", attempt.shownMs(),
+        "endMs", attempt.endMs());
   }
 
   /**
-   * A self-contained page with styles, scripts and the recording. The browser has the student's
-   * work, and puts it in place of the comment.
+   * A self-contained page with styles, scripts and the recording. The browser puts the student's
+   * predictions, and the charts that it derives from the recording, in place of the comment.
    */
   String html() {
     return PageFiles.text("index.html")

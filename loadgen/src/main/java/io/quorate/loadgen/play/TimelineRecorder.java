@@ -33,12 +33,17 @@ final class TimelineRecorder implements Runnable {
   public void run() {
     try {
       while (true) {
-        node.get().ifPresent(this::poll);
+        poll();
         Thread.sleep(INTERVAL.toMillis());
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Records the latest events now. Any thread may call this. */
+  void poll() {
+    node.get().ifPresent(this::poll);
   }
 
   private void poll(NodeUrl url) {

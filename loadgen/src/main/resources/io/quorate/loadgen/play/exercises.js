@@ -1,9 +1,8 @@
 // Shows the numbered sections of the lab sheet, docs/learn/lab.md, one at a time, and resets the playground.
 
-import { ChartKeeper } from './chartkeeper.js';
 import { startingCurve } from './comparison.js';
 import { button, element } from './dom.js';
-import { addPart, quorumChart } from './main.js';
+import { addPart, quorumChart, settings } from './main.js';
 import { beginExercise, currentExercise, isAllStored, readNote, writeNote } from './notebook.js';
 import { onPlay } from './play.js';
 import { act, send } from './playfeed.js';
@@ -12,6 +11,9 @@ import { Workbench } from './workbench.js';
 
 /** The comment in an exercise that names its controls and figures. */
 const NEEDS = /\n+<!-- beside the task: (.*) -->/;
+
+/** Where a student changes a setting or copies commands. The playground sees only the effect, but not the window. */
+const ACTION_SOURCES = '.controls, #settings, .steps pre';
 
 /** Renders Markdown's code, emphasis and links. The playground has no manual, so a link's text must name its page. */
 function inline(text) {
@@ -46,7 +48,6 @@ class Exercises {
   constructor(exercises) {
     this.exercises = exercises;
     this.workbench = new Workbench();
-    this.charts = new ChartKeeper(this.workbench.figures);
     this.choice = element('select', { class: 'wide', 'aria-label': 'Exercise', onchange: () => (location.hash = this.choice.value) },
       element('option', { value: '#lab' }, 'Choose an exercise'),
       ...exercises.map(({ title }, index) => element('option', { value: `#exercise-${index + 1}` }, title)));
@@ -65,7 +66,10 @@ class Exercises {
       this.steps));
     addEventListener('hashchange', () => this.show());
     addEventListener('storage', () => this.showPrediction()); // another tab has written
-    addPart({ show: figures => this.showFigures(figures) });
+    for (const type of ['click', 'input', 'copy']) {
+      addEventListener(type, ({ target }) => target.closest?.(ACTION_SOURCES) && act('select'), { capture: true });
+    }
+    addPart({ show: () => this.compare() });
     onPlay(play => this.showPlay(play));
     this.show();
   }
@@ -73,7 +77,7 @@ class Exercises {
   show() {
     this.choice.selectedIndex = Math.max(0, [...this.choice.options].findIndex(option => option.value === location.hash));
     this.exercise = this.exercises[this.choice.selectedIndex - 1];
-    this.charts.open(this.exercise?.title ?? '');
+    if (this.exercise && !document.hidden) act('select');
     this.workbench.show(this.exercise?.needs ?? []);
     this.steps.replaceChildren(...(this.exercise ? this.view(this.exercise) : []));
     this.showPrediction();
@@ -82,12 +86,10 @@ class Exercises {
   }
 
   /** The task, a field for the student's prediction, the workbench, and the answer once the student reveals it. */
-  view({ title, steps }) {
+  view({ steps }) {
     const task = stepsOf(steps.filter(step => !isAnswer(step)));
     task.firstChild.append(element('p', {}, this.prediction));
-    // A page that was hidden behind the terminal has not seen the student's writes.
-    const ontoggle = () => readNote(title, 'charts') || this.charts.follow();
-    const answer = element('details', { ontoggle }, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)));
+    const answer = element('details', {}, element('summary', {}, 'Reveal the answer'), stepsOf(steps.filter(isAnswer)));
     return [task, this.workbench.controls, this.workbench.figures, answer];
   }
 
@@ -101,21 +103,17 @@ class Exercises {
     if (this.prediction.value !== text) this.prediction.value = text;
   }
 
-  /** The playground's own clients use the default quorum, so any other write is the student's. */
-  showFigures({ config, writes }) {
-    const settings = JSON.stringify(config);
-    const hasActed = (this.settings && settings !== this.settings) || writes.some(write => write.w !== config.write_quorum);
-    if (hasActed) this.charts.follow();
-    this.settings = settings;
-    this.compare();
-  }
-
-  showPlay({ began_ms: runMs, faults }) {
-    const faultMs = faults.at(-1)?.at_ms;
-    if (runMs === this.runMs && faultMs > (this.faultMs ?? 0)) this.charts.follow();
-    this.faultMs = faultMs;
+  showPlay({ began_ms: runMs, reset }) {
+    // A page that was loaded during a reset ends it like the page that has requested it.
+    if (this.runMs === undefined && reset.running) this.followsReset = true;
     this.runMs = runMs;
-    this.charts.setRun(runMs);
+    if (this.followsReset && !reset.running) {
+      this.followsReset = false;
+      this.endReset(reset.problem ?? '');
+    } else if (!this.awaitsReset && reset.running !== this.resetButton.disabled) {
+      this.showResetting(reset.running);
+      if (reset.problem) this.report(reset.problem, 'bad');
+    }
     this.compare();
   }
 
@@ -159,25 +157,33 @@ class Exercises {
   }
 
   async save() {
-    this.charts.copy();
-    const exercises = this.exercises.map(({ title, steps }) => ({ title, question: stepsOf(steps.slice(0, 1)) }));
-    this.report(await saveSession(exercises), 'bad');
+    const exercises = this.exercises.map(({ title, steps, needs }) => ({ title, needs, question: stepsOf(steps.slice(0, 1)) }));
+    const problem = await saveSession(exercises);
+    if (problem || !this.resetButton.disabled) this.report(problem, 'bad');
+  }
+
+  async reset() {
+    this.awaitsReset = true;
+    this.showResetting(true);
+    this.endReset(await act('reset'));
+  }
+
+  showResetting(isRunning) {
+    this.offer.replaceChildren();
+    this.resetButton.disabled = isRunning;
+    this.report(isRunning ? 'Resetting…' : '');
   }
 
   /** Reloading clears the charts and the forms. The address keeps the exercise. */
-  async reset() {
-    this.charts.open(''); // the reset's own changes belong to no exercise
-    this.offer.replaceChildren();
-    this.resetButton.disabled = true;
-    this.report('Resetting…');
-    const problem = await act('reset');
-    if (!problem) {
+  endReset(problem) {
+    this.awaitsReset = !problem;
+    if (problem) {
+      this.resetButton.disabled = false;
+      this.report(problem, 'bad');
+    } else {
+      settings.chooseLink('');
       location.reload();
-      return;
     }
-    this.resetButton.disabled = false;
-    this.report(problem, 'bad');
-    this.charts.open(this.exercise?.title ?? '');
   }
 }
 

@@ -2,13 +2,10 @@
 
 import { storage } from './guard.js';
 
-/** @typedef {{runMs: number, takenMs: number, html: string}} Chart a copy of an exercise's figures */
-
 /**
  * What is kept of an exercise. A run is the time between two resets, and is named by its beginning.
  * @typedef {object} Notes
  * @property {string} prediction
- * @property {Chart[]} charts oldest first, one for each run
  * @property {{runMs: number, curve: unknown}} start the quorum chart's curve from the exercise's start
  */
 

@@ -51,13 +51,19 @@ function findingFigure(violation) {
 }
 
 /** The checker's headline and its class. The checker misses a lost write that is overwritten before anybody reads it. */
-function verdictOf({ operations, confirmed, broken, forced, lost }) {
+export function verdictOf({ operations, confirmed, broken, forced, lost }) {
   if (broken > 0) return [`✗ ${broken.toLocaleString('en')} of ${counted(operations, 'operation')} broke a promise`, 'broken'];
   const kept = `of ${counted(confirmed, 'confirmed write')}, ${forced > 0 ? `a forced promotion lost at least ${forced}` : '0 are lost'}`;
   if (lost > 0) return [`⚠ At least ${counted(lost, 'write with w=0 is', 'writes with w=0 are')} lost without a promise; ${kept}`, 'lossy'];
   if (forced > 0) return [`⚠ Lost without a promise: ${kept}`, 'lossy'];
   if (confirmed === 0) return ['No write has been confirmed yet', 'waiting'];
   return [`✓ ${counted(operations, 'operation is', 'operations are')} linearizable; ${kept}`, ''];
+}
+
+/** The nodes of a playground's event by id, as the cluster picture needs them. */
+export function nodesById({ nodes }) {
+  const ids = new Map(nodes.map(node => [node.name, node.id]));
+  return new Map(nodes.map(node => [node.id, { ...node, cutFrom: node.cut_from.map(name => ids.get(name)) }]));
 }
 
 class Playground {
@@ -80,8 +86,7 @@ class Playground {
     setText(this.verdict, summary);
     this.verdict.className = `verdict ${kind}`;
     this.details.textContent = `Without a promise: ${counted(stale, 'stale local read')}, and ${counted(lost, 'lost write')} with w=0.`;
-    const ids = new Map(nodes.map(node => [node.name, node.id]));
-    this.nodes = new Map(nodes.map(node => [node.id, { ...node, cutFrom: node.cut_from.map(name => ids.get(name)) }]));
+    this.nodes = nodesById(play);
     picture.showFaults(this);
     faultButtons.show(nodes, picture.leader?.id);
     timeline.clearBefore(play.began_ms);

@@ -1,6 +1,7 @@
 // The playground's own feed: the states of its nodes, and the checker's verdict.
 
 import { whileVisible } from './feed.js';
+import { currentView } from './views.js';
 
 export function followPlay(listener) {
   whileVisible(() => {
@@ -24,8 +25,14 @@ export async function send(method, path) {
   }
 }
 
+/** Names this window's exercise, because several may be open. A visit to another view does not leave an exercise. */
+function exerciseQuery() {
+  const number = /^#exercise-(\d+)$/.exec(location.hash)?.[1];
+  return currentView() === 'lab' ? `?exercise=${number ?? 'none'}` : '';
+}
+
 /** Resolves to why the action failed; empty on success. */
 export async function act(path) {
-  const { ok, text } = await send('POST', path);
+  const { ok, text } = await send('POST', path + exerciseQuery());
   return ok ? '' : text;
 }

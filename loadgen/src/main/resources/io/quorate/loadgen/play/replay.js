@@ -1,5 +1,7 @@
 // Plays a saved session, in place of the cluster.
 
+import { unpack } from './recording.js';
+
 const STEP_MS = 100;
 
 /** The longest time that the timeline shows. */
@@ -19,12 +21,6 @@ let nextPart = 0;
 
 /** The time to which the user has moved the slider; null once the replay is there. */
 let targetMs = beginMs;
-
-/** Hours of unpacked events would not fit a browser's memory, so each part is unpacked when it is needed. */
-async function unpack({ gzip }) {
-  const bytes = Uint8Array.from(atob(gzip), character => character.charCodeAt(0));
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
-}
 
 function deliver([at, kind, event]) {
   if (kind === 'figures') lastFigures = at;

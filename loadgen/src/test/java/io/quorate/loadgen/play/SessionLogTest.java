@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
@@ -37,6 +38,23 @@ final class SessionLogTest {
 
     recordUntil(Duration.ofHours(4));
     assertThat(firstPart().path("fromMs").asLong()).isEqualTo(Duration.ofHours(1).toMillis());
+  }
+
+  @Test
+  void partsOfAnAttemptOutlastTheReplay() {
+    log.attempts().select(OptionalInt.of(3));
+    recordUntil(Duration.ofMinutes(10));
+    log.attempts().recordAction();
+    recordUntil(Duration.ofHours(4));
+    JsonNode older = Json.parse(log.recording().getBytes(UTF_8)).path("olderParts");
+    assertThat(older.findValuesAsText("fromMs")).containsExactly("540000", "600000");
+  }
+
+  @Test
+  void figuresKeepEveryWriteWithItsOwnQuorum() throws IOException {
+    String writes = "{\"w\":0}" + ",{\"w\":3}".repeat(40);
+    log.add("figures", "{\"config\":{\"write_quorum\":3},\"writes\":[" + writes + "]}");
+    assertThat(firstEvents()).contains("\"w\":0");
   }
 
   @Test
