@@ -27,6 +27,13 @@ public final class NodeCommand {
    */
   private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xmx512m");
 
+  /**
+   * The nodes' histories grow during a sweep. A heap that had to grow with them would pause all
+   * nodes for up to 10 ms to mark it, which is longer than most blocks. The limit keeps pointers
+   * compressed on a large machine, as the launcher's class cache needs them.
+   */
+  private static final List<String> SHARED_HEAP = List.of("-Xms512m", "-XX:ErgoHeapSizeLimit=24g");
+
   private NodeCommand() {}
 
   /** The command that runs {@code mainClass} with our own class path and Java. */
@@ -46,7 +53,7 @@ public final class NodeCommand {
 
   /** The command that runs several nodes in one JVM, with the options of a node on its own. */
   static List<String> ofSharedProcess() {
-    return withHeap(SHARED_PROCESS_MAIN, List.of());
+    return withHeap(SHARED_PROCESS_MAIN, SHARED_HEAP);
   }
 
   static List<String> of(String mainClass, String classCache, List<String> heap) {

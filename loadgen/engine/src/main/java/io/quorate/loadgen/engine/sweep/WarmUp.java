@@ -98,6 +98,11 @@ final class WarmUp {
     String label = EnumNames.of(passes.get(0).load()) + " warm-up";
     Duration length = settings.warmup().eachLoad();
     runner.output().step(label, length.toMillis() / 1e3);
+    if (!length.isZero()) {
+      // Our own next collection would otherwise copy what earlier loads have left. That takes about
+      // 16 ms instead of 3, and counts as the latency of one block.
+      System.gc();
+    }
     return run(traffic, passes, length, null, label, false);
   }
 
