@@ -65,7 +65,7 @@ public final class Remedies {
       case "refusal_erases_value" ->
           "Usually the leader rolls back a write that missed its quorum by deleting the key, which also removes the earlier value. Leave the refused write in place, or restore the earlier value under a new version.";
       case "deletes_fail" ->
-          "Usually the delete handler throws, calls a route that the followers lack, or needs every follower. Send a delete down the same path as a put, as a write without a value.";
+          "Usually the delete handler throws, calls a route that the followers lack, or needs every follower. Send a delete down the same path as a put, as a write without a value. If the store deletes by another route than the one that was tried, name it as delete in the target file.";
       case "deletes_ignored" ->
           "Usually the handler replicates the delete without applying it on the leader, or reads do not check the mark of a deleted key. Apply the delete on the leader, and let every read treat a deleted key as missing.";
       case "deletes_not_replicated" ->
