@@ -93,10 +93,10 @@ final class PlayServer implements AutoCloseable {
 
   private void onFigures(String json) {
     Matcher forced = FORCED.matcher(json);
-    if (forced.find()) {
-      playground.recordForcedPromotion(forced.group(1));
-    }
-    if (actions.showsAction(Json.parse(json.getBytes(StandardCharsets.UTF_8)), System.nanoTime())) {
+    boolean promoted = forced.find() && playground.recordForcedPromotion(forced.group(1));
+    boolean acted =
+        actions.showsAction(Json.parse(json.getBytes(StandardCharsets.UTF_8)), System.nanoTime());
+    if (promoted || acted) {
       log.attempts().recordAction();
     }
     log.add("figures", json);

@@ -164,12 +164,14 @@ final class Playground {
     return List.copyOf(forced.values());
   }
 
-  /** Records that the leader of this epoch reports a forced promotion. */
-  synchronized void recordForcedPromotion(String epoch) {
-    if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
-      damaged = true;
-      events.add(Event.fault(List.of(), "epoch " + epoch + ": forced promotion", null));
+  /** Records the forced promotion that this epoch's leader reports. Returns whether it is new. */
+  synchronized boolean recordForcedPromotion(String epoch) {
+    if (forced.putIfAbsent(epoch, System.nanoTime()) != null) {
+      return false;
     }
+    damaged = true;
+    events.add(Event.fault(List.of(), "epoch " + epoch + ": forced promotion", null));
+    return true;
   }
 
   /**

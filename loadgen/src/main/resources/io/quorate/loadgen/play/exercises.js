@@ -12,8 +12,8 @@ import { Workbench } from './workbench.js';
 /** The comment in an exercise that names its controls and figures. */
 const NEEDS = /\n+<!-- beside the task: (.*) -->/;
 
-/** Where a student changes a setting or copies commands. The playground sees only the effect, but not the window. */
-const ACTION_SOURCES = '.controls, #settings, .steps pre';
+/** Where a student predicts, changes a setting or copies commands. The playground sees only the effect, not the window. */
+const ACTION_SOURCES = '.controls, #settings, .steps pre, .steps textarea';
 
 /** Renders Markdown's code, emphasis and links. The playground has no manual, so a link's text must name its page. */
 function inline(text) {
