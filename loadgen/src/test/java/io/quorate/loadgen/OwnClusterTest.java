@@ -87,7 +87,7 @@ final class OwnClusterTest {
   }
 
   @Test
-  void sweepEndsAndKeepsItsResultsWhenItsClusterDies() throws IOException {
+  void sweepEndsAndKeepsItsResultsWhenANodeDies() throws IOException {
     CompletableFuture<Integer> sweep =
         CompletableFuture.supplyAsync(
             () ->
@@ -96,6 +96,7 @@ final class OwnClusterTest {
                     "2",
                     "--writes",
                     "2000",
+                    "--data-dir=" + directory,
                     "--warmup-limit",
                     "0s",
                     "--out",
@@ -103,7 +104,7 @@ final class OwnClusterTest {
     await().atMost(LIMIT).until(() -> Files.exists(directory.resolve("light-w1-write.hgrm")));
     youngestChild().destroyForcibly();
     assertThat(sweep.orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(1);
-    assertThat(printed()).contains("incomplete: the cluster's process ended with status 137");
+    assertThat(printed()).contains("incomplete: node-0 ended with status 137");
     assertThat(Files.readString(directory.resolve("sweep.json")))
         .contains("\"complete\" : false", "\"light\"");
   }
