@@ -14,7 +14,7 @@ public final class NodeCommand {
   public static final String NODE_MAIN = "io.quorate.node.Main";
 
   /** Main class of several nodes in one JVM, also by name only. */
-  static final String SHARED_PROCESS_MAIN = "io.quorate.node.SharedProcessMain";
+  private static final String SHARED_PROCESS_MAIN = "io.quorate.node.SharedProcessMain";
 
   /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";
@@ -22,17 +22,20 @@ public final class NodeCommand {
   /** The property in which the launcher passes the JVM option that uses its class cache. */
   private static final String CLASS_CACHE = "quorate.classCache";
 
+  /** The maximum heap of a node that shares its machine with the others. */
+  private static final int NODE_HEAP_MIB = 512;
+
   /**
    * Six nodes share a machine, so they get a small heap and no GC threads that compete for CPUs.
    */
-  private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xmx512m");
+  private static final List<String> SMALL_HEAP =
+      List.of("-XX:+UseSerialGC", "-Xmx" + NODE_HEAP_MIB + "m");
 
   /**
    * The nodes' histories grow during a sweep. A heap that had to grow with them would pause all
-   * nodes for up to 10 ms to mark it, which is longer than most blocks. The limit keeps pointers
-   * compressed on a large machine, as the launcher's class cache needs them.
+   * nodes for up to 10 ms to mark it, which is longer than most blocks.
    */
-  private static final List<String> SHARED_HEAP = List.of("-Xms512m", "-XX:ErgoHeapSizeLimit=24g");
+  private static final String SHARED_INITIAL_HEAP = "-Xms512m";
 
   private NodeCommand() {}
 
@@ -51,9 +54,10 @@ public final class NodeCommand {
     return of(mainClass, System.getProperty(CLASS_CACHE, ""), heap);
   }
 
-  /** The command that runs several nodes in one JVM, with the options of a node on its own. */
-  static List<String> ofSharedProcess() {
-    return withHeap(SHARED_PROCESS_MAIN, SHARED_HEAP);
+  /** The command that runs this many nodes in one JVM, with the heap that they would have apart. */
+  static List<String> ofSharedProcess(int nodes) {
+    return withHeap(
+        SHARED_PROCESS_MAIN, List.of(SHARED_INITIAL_HEAP, "-Xmx" + nodes * NODE_HEAP_MIB + "m"));
   }
 
   static List<String> of(String mainClass, String classCache, List<String> heap) {

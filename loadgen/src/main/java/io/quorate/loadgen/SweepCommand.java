@@ -237,9 +237,9 @@ final class SweepCommand extends LoadCommand {
               Map.of(),
               data == null ? null : data.path(),
               topology.zones());
+      List<String> shared = NodeCommand.ofSharedProcess(topology.followers() + 1);
       try (LocalCluster cluster =
-          LocalCluster.startNamed(
-              config, NodeCommand.ofSharedProcess(), client, output.context())) {
+          LocalCluster.startNamed(config, shared, client, output.context())) {
         TopologyKeeper.apply(cluster, topology, client, context().stop());
         LeaderSearch.Found leader =
             new LeaderSearch.Found(

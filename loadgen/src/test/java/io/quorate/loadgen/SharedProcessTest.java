@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class SharedProcessTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final long HEAP_BYTES = 600 << 20;
+  private static final long HEAP_BYTES = 3 * (512L << 20);
 
   @AutoClose private final HttpClient client = new HttpClient();
 
@@ -72,10 +72,8 @@ final class SharedProcessTest {
     var config =
         new LocalCluster.Config(
             2, null, DelayRange.DEFAULT, LocalCluster.ANY_PORT, logs, variables, null, List.of());
-    List<String> command =
-        NodeCommand.withHeap(NodeCommand.SHARED_PROCESS_MAIN, List.of("-Xmx" + HEAP_BYTES));
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());
-    return LocalCluster.startNamed(config, command, client, context);
+    return LocalCluster.startNamed(config, NodeCommand.ofSharedProcess(3), client, context);
   }
 
   private JsonNode status(NodeUrl node) {
