@@ -72,6 +72,8 @@ class Exercises {
     addPart({ show: () => this.compare() });
     onPlay(play => this.showPlay(play));
     this.show();
+    // The page's chart measures from now on, so the saved one must too.
+    if (!this.exercise && !document.hidden) act('select');
   }
 
   show() {
