@@ -43,6 +43,12 @@ final class OverloadClients implements AutoCloseable {
   /** The kind of all refusals that docs/reference/limits.md states. */
   private static final String STATED_LIMIT = "stated limit";
 
+  private static final String WAITS_FULL =
+      "write, 503: too many requests of this kind are waiting already";
+
+  /** Half of the leader's memory for writes that wait for their turn, an eighth of its heap. */
+  private static final long MANY_BODY_BYTES = (OverloadedCluster.HEAP_MEGABYTES << 20) / 16;
+
   private final HttpClient http = new HttpClient();
   private final NodeUrl leader;
   private final Ledger ledger;
@@ -148,13 +154,20 @@ final class OverloadClients implements AutoCloseable {
     return eventWriters.succeeded();
   }
 
-  /** The failed attempts of all clients by their kind, except those at a stated limit. */
-  Map<String, Long> unexpectedFailures() {
+  /**
+   * The failed attempts of all clients by their kind, except those at a stated limit.
+   *
+   * @param writerCount the most writers that were active at once
+   */
+  Map<String, Long> unexpectedFailures(int writerCount) {
     Map<String, Long> failures = new TreeMap<>();
     writers.failures().forEach((kind, count) -> failures.put("write, " + kind, count));
     eventWriters.failures().forEach((kind, count) -> failures.put("w=0, " + kind, count));
     readers.failures().forEach((kind, count) -> failures.put("read, " + kind, count));
     failures.keySet().removeIf(kind -> kind.endsWith(STATED_LIMIT));
+    if ((long) writerCount * value.length() >= MANY_BODY_BYTES) {
+      failures.remove(WAITS_FULL);
+    }
     return failures;
   }
 

@@ -94,7 +94,7 @@ final class OverloadIT {
           clients.startReaders(READERS);
         }
         clients.startEvents();
-        offerMultiplesOfCapacity(leader, clients.writers(), step, lastStep);
+        int writerCount = offerMultiplesOfCapacity(leader, clients.writers(), step, lastStep);
         clients.stop();
         machines.liftLimit();
         clients.awaitResponses();
@@ -103,7 +103,7 @@ final class OverloadIT {
 
         SoftAssertions softly = new SoftAssertions();
         softly.assertThat(machines.hasLimitTakenEffect()).as("the limit took effect").isTrue();
-        softly.assertThat(clients.unexpectedFailures()).as("failed requests").isEmpty();
+        softly.assertThat(clients.unexpectedFailures(writerCount)).as("failed requests").isEmpty();
         softly.assertThat(clients.eventsWritten()).as("writes with w=0").isPositive();
         softly.assertThat(blamed).as("healthy followers that the leader blamed").isEmpty();
         softly.assertThat(leader.printed().lines()).noneMatch(this::blamesFollower);
@@ -115,13 +115,16 @@ final class OverloadIT {
     }
   }
 
-  private void offerMultiplesOfCapacity(
+  /** Returns the most writers that were active at once. */
+  private int offerMultiplesOfCapacity(
       NodeHandle leader, RetryingClients writers, Duration step, Duration lastStep) {
     writers.keepBusy(CAPACITY_CLIENTS);
     Eventually.asserted(() -> assertThat(writers.succeeded()).isPositive());
     double capacity = Math.max(1, observe(leader, writers, step));
+    int mostClients = CAPACITY_CLIENTS;
     for (int factor : FACTORS) {
       int clients = (int) Math.min(MAX_CLIENTS, capacity * MAX_BACKLOG.toSeconds());
+      mostClients = Math.max(mostClients, clients);
       writers.offer(factor * capacity, clients);
       boolean last = factor == FACTORS.get(FACTORS.size() - 1);
       double served = observe(leader, writers, last ? lastStep : step);
@@ -130,6 +133,7 @@ final class OverloadIT {
       // New nodes become faster while they compile their code.
       capacity = Math.max(capacity, served);
     }
+    return mostClients;
   }
 
   /** Polls the leader's problems for this time, and returns the confirmed writes per second. */

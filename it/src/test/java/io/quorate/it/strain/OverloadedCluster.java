@@ -27,7 +27,7 @@ final class OverloadedCluster implements AutoCloseable {
   }
 
   private static final int NODES = 3;
-  private static final int HEAP_MEGABYTES = 512;
+  static final int HEAP_MEGABYTES = 512;
   private static final int UPLINK_BYTES_PER_SECOND = 5_000_000;
   private static final int DISK_BYTES_PER_SECOND = 4_000_000;
 
