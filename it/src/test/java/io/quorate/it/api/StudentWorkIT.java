@@ -110,17 +110,34 @@ final class StudentWorkIT {
         () -> assertThat(browser.text("#cost-text")).containsPattern("\\d\\d writes"));
   }
 
-  /** Measured before the failovers, which fill far more of this test than of a lesson. */
+  /**
+   * Measures the growth of the recording, because its first events compress badly. Runs before the
+   * failovers, which fill far more of this test than of a lesson.
+   */
   private void threeHoursFitAnAttachment() {
-    String bytesPerMilli =
+    RecordingSize first = recordingSize();
+    // Each download records the timeline once more, so the test does not poll.
+    Eventually.asserted(
+        () -> assertThat(System.nanoTime() - first.readNanos()).isGreaterThan(15_000_000_000L));
+    RecordingSize last = recordingSize();
+    double bytesPerMilli = (last.bytes() - first.bytes()) / (last.millis() - first.millis());
+    assertThat(bytesPerMilli * Duration.ofHours(3).toMillis())
+        .as("the size of three hours")
+        .isLessThan(MAX_ATTACHMENT_BYTES);
+  }
+
+  private record RecordingSize(double bytes, double millis, long readNanos) {}
+
+  private RecordingSize recordingSize() {
+    String script =
         """
         fetch('play/session.html').then(reply => reply.text())
           .then(html => new DOMParser().parseFromString(html, 'text/html').querySelector('#recording').text)
-          .then(json => json.length / JSON.parse(json).endMs)
+          .then(json => `${json.length} ${JSON.parse(json).endMs}`)
         """;
-    assertThat(Double.parseDouble(browser.evaluate(bytesPerMilli)) * Duration.ofHours(3).toMillis())
-        .as("the size of three hours")
-        .isLessThan(MAX_ATTACHMENT_BYTES);
+    String[] figures = browser.evaluate(script).split(" ", -1);
+    return new RecordingSize(
+        Double.parseDouble(figures[0]), Double.parseDouble(figures[1]), System.nanoTime());
   }
 
   private void anotherExerciseOffersAReset() throws IOException {
