@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -59,11 +60,16 @@ final class ManualTest {
                   + "[^<\n]*(?<!&)\n");
 
   static List<Path> pages() throws IOException {
-    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      Stream<Path> manual =
-          docs.filter(file -> file.toString().endsWith(".md") && !file.startsWith(SITE));
-      return Stream.concat(PAGES_OUTSIDE_DOCS.stream().map(ROOT::resolve), manual).toList();
+    List<Path> pages = new ArrayList<>(PAGES_OUTSIDE_DOCS.stream().map(ROOT::resolve).toList());
+    try (Stream<Path> entries = Files.list(ROOT.resolve("docs"))) {
+      // The site may be building, so its folder is not entered.
+      for (Path entry : entries.filter(not(SITE::equals)).toList()) {
+        try (Stream<Path> files = Files.walk(entry)) {
+          files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+        }
+      }
     }
+    return pages;
   }
 
   @ParameterizedTest

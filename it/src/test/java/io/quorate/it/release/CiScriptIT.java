@@ -70,6 +70,25 @@ final class CiScriptIT {
   }
 
   @Test
+  void summaryListsTheTenSlowestClassesAndSteps() {
+    shell.output(
+        """
+        cd checkout
+        cp "$CHECKOUT/.ci/summary" .ci
+        mkdir -p target it/target/failsafe-reports
+        for n in 1 2 3 4 5 6 7 8 9 10 1,200; do
+          echo "<testsuite name='it' time=\\"$n.5\\" tests=\\"1\\"/>" \\
+            >it/target/failsafe-reports/TEST-io.quorate.Slow${n/,/}IT.xml
+        done
+        echo '25 the model check' >target/ci-steps
+        """);
+
+    assertThat(shell.output("checkout/.ci/summary"))
+        .containsSubsequence("1200 Slow1200IT", "25 the model check", "10 Slow10IT", "3 Slow3IT")
+        .doesNotContain("Slow2IT");
+  }
+
+  @Test
   void missingEngineIsReportedBeforeTheBuild() {
     assertThat(shell.output(1, "rm bin/docker; " + RUN))
         .startsWith("cannot reach a Docker engine")
