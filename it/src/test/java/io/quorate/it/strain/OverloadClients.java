@@ -46,8 +46,11 @@ final class OverloadClients implements AutoCloseable {
   private static final String WAITS_FULL =
       "write, 503: too many requests of this kind are waiting already";
 
-  /** Half of the leader's memory for writes that wait for their turn, an eighth of its heap. */
-  private static final long MANY_BODY_BYTES = (OverloadedCluster.HEAP_MEGABYTES << 20) / 16;
+  /**
+   * Large writes that wait for their turn may fill three quarters of an eighth of the heap. Their
+   * headers count too, so their bodies alone may reach the limit at two thirds.
+   */
+  private static final long MANY_BODY_BYTES = (OverloadedCluster.HEAP_MEGABYTES << 20) / 12;
 
   private final HttpClient http = new HttpClient();
   private final NodeUrl leader;
