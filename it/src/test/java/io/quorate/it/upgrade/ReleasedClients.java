@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +51,9 @@ final class ReleasedClients implements AutoCloseable {
       """;
 
   private static final int INCREMENTS_PER_STAGE = 20;
+
+  /** Between two increments. Without it, the clients starve the nodes that restart. */
+  private static final long PAUSE_NANOS = 20_000_000;
 
   private record Counter(String language, Process driver, AtomicLong value) {
 
@@ -96,6 +100,7 @@ final class ReleasedClients implements AutoCloseable {
           try {
             while (!threads.isStopping()) {
               counter.increment();
+              LockSupport.parkNanos(PAUSE_NANOS);
             }
           } finally {
             threads.requestStop();

@@ -20,11 +20,16 @@ import java.util.concurrent.locks.LockSupport;
  * Closed-loop clients that write random keys until they reach the write count or are stopped. The
  * responses are kept, and recorded in a history. After a failed write, a client pauses briefly and
  * continues.
+ *
+ * <p>A load without a write count runs at full speed while a test waits for its writes, and for a
+ * second afterwards, in which the test usually injects its fault. Otherwise its clients pause after
+ * each write, and leave the CPU to the nodes that start or catch up.
  */
 public final class WriteLoad implements AutoCloseable {
 
   private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(100);
   private static final long PAUSE_NANOS = 20_000_000;
+  private static final long FULL_SPEED_NANOS = 1_000_000_000;
 
   /**
    * What is written.
@@ -79,6 +84,7 @@ public final class WriteLoad implements AutoCloseable {
   private final Queue<Long> versions = new ConcurrentLinkedQueue<>();
   private final Queue<WriteResult> failures = new ConcurrentLinkedQueue<>();
   private final Map<String, Confirmed> newest = new ConcurrentHashMap<>();
+  private volatile long lastAwaitedNanos = System.nanoTime();
 
   private WriteLoad(RecordingWriter leader, Shape shape) {
     this.leader = leader;
@@ -111,6 +117,10 @@ public final class WriteLoad implements AutoCloseable {
       } else {
         String value = "write " + number + " of seed " + shape.seed();
         recordResult(key, leader.put(key, value, query), Optional.of(value));
+      }
+      if (shape.writes() == Long.MAX_VALUE
+          && System.nanoTime() - lastAwaitedNanos > FULL_SPEED_NANOS) {
+        LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }
@@ -155,7 +165,10 @@ public final class WriteLoad implements AutoCloseable {
     int before = versions.size();
     Eventually.present(
         more + " more writes are confirmed; failed: " + failures,
-        () -> versions.size() >= before + more ? versions : null);
+        () -> {
+          lastAwaitedNanos = System.nanoTime();
+          return versions.size() >= before + more ? versions : null;
+        });
   }
 
   /** Waits until all clients have finished. */
