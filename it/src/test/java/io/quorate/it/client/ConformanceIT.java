@@ -9,7 +9,9 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Jars;
 import io.quorate.it.support.util.Python;
+import io.quorate.it.support.util.ScenarioShare;
 import io.quorate.it.support.util.TypeScript;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
@@ -35,17 +37,36 @@ final class ConformanceIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  /** The forms run at once, because most of a scenario's time is spent waiting. */
   @TestFactory
-  List<DynamicTest> everyClientPassesEveryScenario() {
+  List<DynamicTest> everyClientPassesEveryScenarioInOneOfItsForms() {
+    return startForms(new ScenarioShare(0, 2), new ScenarioShare(1, 2));
+  }
+
+  @TestFactory
+  @Tag("soak")
+  List<DynamicTest> everyClientPassesEveryScenarioInItsOtherForm() {
+    return startForms(new ScenarioShare(1, 2), new ScenarioShare(0, 2));
+  }
+
+  /** The forms run at once, because most of a scenario's time is spent waiting. */
+  private List<DynamicTest> startForms(ScenarioShare ofFirstForm, ScenarioShare ofSecondForm) {
     String node = startNode();
+    List<String> first = runOptions(node, ofFirstForm);
+    List<String> second = runOptions(node, ofSecondForm);
     return List.of(
-        start("Java, blocking", node, javaDriver("blocking")),
-        start("Java, asynchronous", node, javaDriver("async")),
-        start("Python, blocking", node, List.of("python3", "-B", PYTHON_DRIVER, "blocking")),
-        start("Python, asyncio", node, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")),
-        startTypeScript("TypeScript, sockets", node, List.of("node", TYPESCRIPT_DRIVER)),
-        startTypeScript("TypeScript, fetch", node, List.of("node", TYPESCRIPT_DRIVER, "--fetch")));
+        start("Java, blocking", first, javaDriver("blocking")),
+        start("Java, asynchronous", second, javaDriver("async")),
+        start("Python, blocking", second, List.of("python3", "-B", PYTHON_DRIVER, "blocking")),
+        start("Python, asyncio", first, List.of("python3", "-B", PYTHON_DRIVER, "asyncio")),
+        startTypeScript("TypeScript, sockets", first, List.of("node", TYPESCRIPT_DRIVER)),
+        startTypeScript(
+            "TypeScript, fetch", second, List.of("node", TYPESCRIPT_DRIVER, "--fetch")));
+  }
+
+  private static List<String> runOptions(String node, ScenarioShare share) {
+    List<String> options = new ArrayList<>(List.of("--node", node, "--jobs", "8"));
+    share.names(python("-m", "conformance", "list")).forEach(name -> options.add("--only=" + name));
+    return options;
   }
 
   @Test
@@ -94,14 +115,17 @@ final class ConformanceIT {
     return nodes.processes(ClusterPlan.of(0)).leader().url();
   }
 
-  private static DynamicTest startTypeScript(String form, String node, List<String> driver) {
+  private static DynamicTest startTypeScript(
+      String form, List<String> options, List<String> driver) {
     return TypeScript.isBuilt()
-        ? start(form, node, driver)
+        ? start(form, options, driver)
         : dynamicTest(form, TypeScript::assumeBuilt);
   }
 
-  private static DynamicTest start(String form, String node, List<String> driver) {
-    ProcessBuilder run = python("-m", "conformance", "run", "--node", node, "--jobs", "8", "--");
+  private static DynamicTest start(String form, List<String> options, List<String> driver) {
+    ProcessBuilder run = python("-m", "conformance", "run");
+    run.command().addAll(options);
+    run.command().add("--");
     run.command().addAll(driver);
     CompletableFuture<Command> result =
         CompletableFuture.supplyAsync(() -> Command.run(run), task -> new Thread(task).start());

@@ -39,8 +39,13 @@ final class ReleasedProgramsIT {
 
   @Test
   void programsOfTheLastReleaseStillWork() throws IOException {
-    Workspace own = Workspace.withOwnClients(LAST, folder("own"));
-    checkWithTodaysClients(labelAsOwn(new ReleasedTests(own).scenarios()));
+    check(ReleasedTests::scenariosWithOneClient);
+  }
+
+  @Test
+  @Tag("soak")
+  void programsStillWorkWhenEachClientPlaysEveryScenario() throws IOException {
+    check(ReleasedTests::scenariosWithEachClient);
   }
 
   @Test
@@ -97,14 +102,15 @@ final class ReleasedProgramsIT {
    * The tests and scenarios run at once, because most of their time is spent waiting. The second
    * runs come afterwards, so that this load cannot make them fail.
    */
-  private void checkWithTodaysClients(List<Suite> furtherScenarios) throws IOException {
+  private void check(Function<ReleasedTests, List<Suite>> scenarios) throws IOException {
+    ReleasedTests own = new ReleasedTests(Workspace.withOwnClients(LAST, folder("own")));
     Workspace today = Workspace.withTodaysClients(LAST, folder("today"));
     ReleasedTests tests = new ReleasedTests(today);
     String single = cluster(0, "scenarios").leader().url();
     String follower = cluster(1, "tests").follower(1).url();
     List<CompletableFuture<Supplier<List<String>>>> running = new ArrayList<>();
-    tests.scenarios().forEach(suite -> running.add(start(suite, single)));
-    furtherScenarios.forEach(suite -> running.add(start(suite, single)));
+    scenarios.apply(tests).forEach(suite -> running.add(start(suite, single)));
+    labelAsOwn(scenarios.apply(own)).forEach(suite -> running.add(start(suite, single)));
     tests.clientTests().forEach(suite -> running.add(start(suite, follower)));
 
     List<String> differences;

@@ -2,12 +2,15 @@ package io.quorate.it.upgrade;
 
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Python;
+import io.quorate.it.support.util.ScenarioShare;
 import io.quorate.it.support.util.Unchecked;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,15 +38,24 @@ final class ReleasedTests {
     this.workspace = workspace;
   }
 
-  /** Each client with the release's own driver. */
-  List<Suite> scenarios() {
+  /** Each client plays all scenarios, with the release's own driver. */
+  List<Suite> scenariosWithEachClient() {
+    return scenarios(client -> ScenarioShare.ALL);
+  }
+
+  /** Each client plays a third of the scenarios. */
+  List<Suite> scenariosWithOneClient() {
+    return scenarios(client -> new ScenarioShare(client, 3));
+  }
+
+  private List<Suite> scenarios(IntFunction<ScenarioShare> shareOfClient) {
     List<Suite> suites = new ArrayList<>();
-    suites.add(scenariosWith("Java", this::javaDriver));
+    suites.add(scenariosWith("Java", shareOfClient.apply(0), this::javaDriver));
     List<String> python =
         List.of("python3", "-B", "python/tests/conformance_driver.py", "blocking");
-    suites.add(scenariosWith("Python", () -> python));
+    suites.add(scenariosWith("Python", shareOfClient.apply(1), () -> python));
     if (workspace.hasTypeScript()) {
-      suites.add(scenariosWith("TypeScript", this::typeScriptDriver));
+      suites.add(scenariosWith("TypeScript", shareOfClient.apply(2), this::typeScriptDriver));
     }
     return suites;
   }
@@ -71,17 +83,19 @@ final class ReleasedTests {
   }
 
   /** The first run gives up on a wait sooner, because a scenario that fails runs again. */
-  private Suite scenariosWith(String language, Supplier<List<String>> driver) {
+  private Suite scenariosWith(String language, ScenarioShare share, Supplier<List<String>> driver) {
+    List<String> names = share.names(workspace.python("-m", "conformance", "list"));
     return new Suite(
         language + " scenarios",
-        url -> play(url, List.of("--patience=30"), driver.get()),
-        (url, failed) ->
-            play(url, failed.stream().map(name -> "--only=" + name).toList(), driver.get()));
+        url -> play(url, names, List.of("--patience=30"), driver.get()),
+        (url, failed) -> play(url, failed, List.of(), driver.get()));
   }
 
-  private Results play(String url, List<String> options, List<String> driver) {
+  private Results play(
+      String url, Collection<String> names, List<String> options, List<String> driver) {
     ProcessBuilder runner =
         workspace.python("-m", "conformance", "run", "--node", url, "--jobs", "8");
+    names.forEach(name -> runner.command().add("--only=" + name));
     runner.command().addAll(options);
     runner.command().add("--");
     runner.command().addAll(driver);
