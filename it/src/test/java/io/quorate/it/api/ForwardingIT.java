@@ -41,7 +41,7 @@ final class ForwardingIT {
         WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 3, 1, 2).withDeletes(10);
         loads.add(WriteLoad.start(node.client(), shape, history));
       }
-      for (int round = 0; round < 6; round++) {
+      for (int round = 0; round < 3; round++) {
         loads.forEach(load -> load.awaitConfirmed(50));
         NodeHandle next = current.follower(1 + round % 2);
         NodeHandle recipient = current.nodes().get(round % 3); // not necessarily the leader

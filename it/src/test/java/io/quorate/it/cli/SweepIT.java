@@ -143,6 +143,7 @@ final class SweepIT {
   }
 
   @Test
+  @Tag("soak")
   void loadedPassIsExtendedUnlessItsLengthIsGiven() throws Exception {
     Process sweep =
         JarRun.start(

@@ -54,6 +54,7 @@ final class CounterUnderFaultsIT {
 
   @Test
   @Timeout(300)
+  @Tag("soak")
   void totalIsExactAndACacheEndsEqualToTheLeader() throws Exception {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).withElections());
     QuorateClient observer = connect(cluster.leader());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ final class TypeScriptInstallIT {
   }
 
   @Test
+  @Tag("soak")
   void packageFromAGitUrlNeedsNoCloneAfterwardsAndAlsoInstallsUnpacked() throws IOException {
     shell(block("git clone"));
     shell("rm -rf \"$CHECKOUT\" && npm ci");

@@ -19,6 +19,7 @@ import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.WriteLoad;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -82,6 +83,7 @@ final class SwitchoverIT {
 
   /** Each client sends a write at a time to a node, and follows redirects. */
   @Test
+  @Tag("soak")
   void noWriteFailsDuringSwitchovers() {
     Cluster current = nodes.processes(REDIRECTING);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 8, 1);

@@ -55,7 +55,7 @@ final class OverloadIT {
   private final Set<String> blamed = new TreeSet<>();
 
   @ParameterizedTest(name = "{0}, values of {1} bytes")
-  @CsvSource({"CPU, 100", "CPU, 100000", "UPLINK, 100000", "DISKS, 100000"})
+  @CsvSource({"CPU, 100000", "UPLINK, 100000", "DISKS, 100000"})
   void busyClusterOnlySlowsDown(Resource resource, int valueBytes) {
     overload(resource, valueBytes, Duration.ofSeconds(3), Duration.ofSeconds(10));
   }

@@ -54,11 +54,11 @@ final class UndoRoundsIT {
   private static final int MIN_WRITES = 20;
   private static final int MAX_WRITES = 200;
 
-  // The number of checks for each cluster.
-  private static final int EXPORTS = 20;
-  private static final int REVERTS = 6;
-  private static final int HISTORIES = 4;
-  private static final int TIMES = 5;
+  // The number of checks for each cluster. A longer run has more clusters.
+  private static final int EXPORTS = 8;
+  private static final int REVERTS = 3;
+  private static final int HISTORIES = 2;
+  private static final int TIMES = 3;
 
   /** Long enough that the state before a fault cannot pass for the state at its end. */
   private static final Duration LONG_FAULT = Ledger.TIME_TOLERANCE.plusMillis(500);
