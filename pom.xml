@@ -45,8 +45,8 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Without nodelay, each response of a fake node waits 40 ms for a delayed ACK. -->
     <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</test.jvm>
-    <!-- Unit tests with this tag are left to the ci and soak tiers. -->
-    <test.excludedTags>slow</test.excludedTags>
+    <!-- Unit tests with the tag "slow" are left to the tiers ci and soak, and those with "soak" to the latter. -->
+    <test.excludedTags>slow,soak</test.excludedTags>
     <test.locale/>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
@@ -627,6 +627,10 @@
               <version>1.28.0</version>
             </dependency>
           </dependencies>
+          <configuration>
+            <!-- A JVM for each module would warm up anew. .mvn/jvm.config has the exports that the formatter needs. -->
+            <forkMode>never</forkMode>
+          </configuration>
           <executions>
             <execution>
               <goals>
@@ -746,24 +750,9 @@
         <module>bench</module>
       </modules>
       <properties>
-        <test.excludedTags/>
+        <test.excludedTags>soak</test.excludedTags>
         <test.locale>${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</test.locale>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <quorate.seeds>100</quorate.seeds>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <id>many-seeds</id>

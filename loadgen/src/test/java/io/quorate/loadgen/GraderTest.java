@@ -51,7 +51,7 @@ final class GraderTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("soak")
   void reportsCommandNamesOnlyTheStudentsFolder(@TempDir Path top) throws Exception {
     var store = new Submission("ann", top.resolve("ann"), top.resolve("results"));
     var context = new CommandContext(System.out, false, new StopSignal(), List.of());

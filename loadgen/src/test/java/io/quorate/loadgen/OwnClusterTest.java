@@ -19,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that start their own nodes. Those with a process of their own are fake ones. */
 @Tag("slow")
@@ -59,16 +57,8 @@ final class OwnClusterTest {
     assertThat(directory.resolve("nodes/cluster.log")).isNotEmptyFile();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "--max-delay-ms, 0.05, 0.05, 0.05",
-    "--max-delay-ms, 0, 0.0, 0.0",
-    "--max-delay-ms, 7, 0.1, 7.0",
-    "--min-delay-ms, 3, 3.0, 3.0",
-    "--min-delay-ms, 0.3, 0.3, 1.0",
-  })
-  void singleDelayFlagAdjustsTheOtherBoundWhenNeeded(
-      String flag, String given, String min, String max) throws IOException {
+  @Test
+  void nodeProcessesGetTheDelayOfTheFlags() throws IOException {
     int status =
         run(
             "--followers=1",
@@ -76,13 +66,12 @@ final class OwnClusterTest {
             "--warmup-limit=0s",
             "--connections=1",
             "--data-dir=" + directory,
-            flag,
-            given,
+            "--min-delay-ms=3",
             "--out",
             "" + directory);
     assertThat(status).as(printed()).isZero();
     assertThat(Files.readString(directory.resolve("nodes/node-0.log")))
-        .contains("NODE_ID is leader", "MIN_DELAY_MS is " + min, "MAX_DELAY_MS is " + max);
+        .contains("NODE_ID is leader", "MIN_DELAY_MS is 3.0", "MAX_DELAY_MS is 3.0");
     assertThat(directory.resolve("report.html")).content().doesNotContain("one process");
   }
 

@@ -111,7 +111,7 @@ final class TargetCommandTest {
     assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void refusalInUnknownWordsIsNotTakenForAConfirmation() throws Exception {
     store.refusal = Map.of("status", "degraded");
@@ -121,7 +121,7 @@ final class TargetCommandTest {
     assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void oneDroppedWriteIsToleratedWhileAFollowerIsStopped() throws Exception {
     store.dropsOneWrite = true;
@@ -165,7 +165,7 @@ final class TargetCommandTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void commandThatStopsNoFollowerAccusesNobody() throws Exception {
     TargetSweep sweep =
@@ -180,7 +180,7 @@ final class TargetCommandTest {
     assertThat(sweep.sweep().complete()).isTrue();
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void storeThatWaitsForAllIsFailedIfItRefusesAnImpossibleQuorum() throws Exception {
     try (LabStore faulty = new LabStore(LabStore.Switch.WAITS_FOR_ALL, 100)) {
@@ -262,7 +262,7 @@ final class TargetCommandTest {
         .containsExactly("store,outcome", "ann,inconclusive", "bob,inconclusive", "eve,none");
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void quorumWithoutReplicationIsJudgedAndNotBlamedOnTheFile() throws Exception {
     store.replicatesFrom = 2;
@@ -285,7 +285,7 @@ final class TargetCommandTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void storeThatRestartsByItselfIsNotAccused() throws Exception {
     store.restartsAt = 10;
@@ -295,7 +295,7 @@ final class TargetCommandTest {
     assertThat(sweep.status()).isEqualTo(ExitStatus.UNKNOWN_OUTCOME);
   }
 
-  @Tag("slow")
+  @Tag("soak")
   @Test
   void lateRequestIsNoRepair() throws Exception {
     try (LabStore hanging = new LabStore(LabStore.Switch.CALLS_HANG, 1)) {

@@ -164,6 +164,7 @@ final class LocksTest {
   }
 
   @Test
+  @Tag("soak")
   void thousandLocksAreRenewedByAFewThreads() throws Exception {
     int before = Thread.activeCount();
     List<FencedLock> locks = new ArrayList<>();

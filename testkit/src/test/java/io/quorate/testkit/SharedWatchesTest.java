@@ -73,6 +73,7 @@ final class SharedWatchesTest {
   }
 
   @Test
+  @Tag("soak")
   void tenThousandWatchesShareAHandfulOfStreams() {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     List<String> keys = IntStream.range(0, 10_000).mapToObj(n -> n + "/\"\u00e9\n").toList();

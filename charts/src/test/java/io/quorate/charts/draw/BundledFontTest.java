@@ -22,7 +22,7 @@ class BundledFontTest {
 
   @Test
   @Tag("slow")
-  void chartLooksTheSameWithoutSystemFonts() throws Exception {
+  void chartLooksTheSameWithoutSystemFontsAndLeavesNoTemporaryFile() throws Exception {
     Path drawn = directory.resolve("without-fonts.svg");
     Child child = drawWithoutFonts(List.of(drawn.toString()));
     assertThat(child.status()).as(child.output()).isZero();
@@ -31,30 +31,18 @@ class BundledFontTest {
     DrawWithoutFonts.draw(here);
     assertThat(drawn).hasSameBinaryContentAs(here);
     assertThat(Path.of(drawn + ".png")).hasSameBinaryContentAs(Path.of(here + ".png"));
-  }
-
-  @Test
-  @Tag("slow")
-  void logicalFontsUseTheBundledFontWithoutSystemFonts() throws Exception {
-    Child child = drawWithoutFonts(List.of(directory.resolve("any.svg").toString()));
     assertThat(child.output())
+        .as("the logical fonts use the bundled one")
         .containsPattern("SansSerif ink [1-9]")
         .containsPattern("Serif ink [1-9]")
         .containsPattern("Dialog ink [1-9]");
-  }
-
-  @Test
-  @Tag("slow")
-  void drawingLeavesNoTemporaryFilesBehind() throws Exception {
-    Child child = drawWithoutFonts(List.of(directory.resolve("any.svg").toString()));
-    assertThat(child.status()).as(child.output()).isZero();
     try (var left = Files.list(directory.resolve("tmp"))) {
       assertThat(left.filter(path -> path.getFileName().toString().startsWith("quorate")))
           .isEmpty();
     }
   }
 
-  /** Without this check the tests above would prove nothing: the fonts could still be visible. */
+  /** Without this check the test above would prove nothing: the fonts could still be visible. */
   @Test
   void javaAloneCannotDrawWithoutSystemFonts() throws Exception {
     Child child = drawWithoutFonts(List.of());

@@ -32,7 +32,7 @@ class PredictionTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("soak")
   void predictionAgreesWithMonteCarlo() {
     long seed = System.nanoTime();
     System.out.println("PredictionTest seed " + seed);
@@ -165,10 +165,20 @@ class PredictionTest {
     assertThat(prediction.quantile(0.5)).isEqualTo(5_000);
   }
 
-  @ParameterizedTest
+  @Test
   @Tag("slow")
-  @ValueSource(strings = {"a,a,b,b,c", ",a,a,,b", "a,a,a,,b", "a,b,c,d,e"})
-  void predictionWithZonesAndRoundTripsAgreesWithMonteCarlo(String names) {
+  void predictionWithZonesAndRoundTripsAgreesWithMonteCarlo() {
+    assertAgreesWithZones("a,a,b,b,c");
+  }
+
+  @ParameterizedTest
+  @Tag("soak")
+  @ValueSource(strings = {",a,a,,b", "a,a,a,,b", "a,b,c,d,e"})
+  void predictionAgreesWithMonteCarloInOtherLayoutsOfZones(String names) {
+    assertAgreesWithZones(names);
+  }
+
+  private static void assertAgreesWithZones(String names) {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     List<Double> roundTripsMs = List.of(0.0, 0.2, 0.3, 0.6);

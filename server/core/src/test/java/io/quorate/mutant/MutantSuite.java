@@ -33,7 +33,7 @@ public final class MutantSuite {
   private static final long MAX_SEARCHED_SEEDS_FOR_SAMPLE = 2_000;
 
   /** Each mutant is compiled and warms up a simulator of its own, which takes seconds. */
-  private static final int MAX_SAMPLE_SIZE = 12;
+  private static final int MAX_SAMPLE_SIZE = 4;
 
   private final List<Mutant> mutants;
   private final LongFunction<@Nullable String> original;

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /metrics} of a leader and its followers, as Prometheus reads it. */
 @Tag("slow")
@@ -228,22 +226,25 @@ final class MetricsTest {
   }
 
   /** The first value is what Prometheus sends when native histograms are enabled. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;"
-            + "q=0.6,text/plain;version=0.0.4;q=0.3,*/*;q=0.1",
-        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited",
-        "application/openmetrics-text;q=0",
-        "application/openmetrics-text;q=0.1,text/plain",
-        "text/html",
-        "none"
-      })
-  void requestForAnotherFormatGetsText(String accept) throws Exception {
-    HttpResponse<String> text = cluster.get(cluster.leader(), "/metrics", "Accept", accept);
-    assertThat(text.statusCode()).isEqualTo(200);
-    assertThat(text.headers().firstValue("content-type"))
-        .hasValue("text/plain; version=0.0.4; charset=utf-8");
+  @Test
+  void requestForAnotherFormatGetsText() throws Exception {
+    String protobuf =
+        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited";
+    List<String> accepts =
+        List.of(
+            protobuf + ";q=0.6,text/plain;version=0.0.4;q=0.3,*/*;q=0.1",
+            protobuf,
+            "application/openmetrics-text;q=0",
+            "application/openmetrics-text;q=0.1,text/plain",
+            "text/html",
+            "none");
+    for (String accept : accepts) {
+      HttpResponse<String> text = cluster.get(cluster.leader(), "/metrics", "Accept", accept);
+      assertThat(text.statusCode()).as(accept).isEqualTo(200);
+      assertThat(text.headers().firstValue("content-type"))
+          .as(accept)
+          .hasValue("text/plain; version=0.0.4; charset=utf-8");
+    }
   }
 
   @Test

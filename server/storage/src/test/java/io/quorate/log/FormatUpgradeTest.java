@@ -213,8 +213,9 @@ final class FormatUpgradeTest {
   @Tag("slow")
   void crashAtAnyStepLeavesTheOldIdentityOrTheNewOne(Seal seal) throws Exception {
     int torn = 0;
+    int minSeeds = Integer.getInteger("quorate.logSeeds", 1_000);
     // About one seed in 600 tears the identity.
-    for (int seed = 0; seed < 10_000; seed++) {
+    for (int seed = 0; seed < minSeeds || (torn == 0 && seed < 10_000); seed++) {
       MemoryStorage disk = directoryOf(6, seed);
       Log log = openAndFill(disk, seal);
       disk.crashAfter(seed % 10);

@@ -99,6 +99,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Tag("soak")
   void clientThatRejoinsTheQueueIsCaught() {
     assertThatThrownBy(
             () ->

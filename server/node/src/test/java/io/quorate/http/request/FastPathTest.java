@@ -163,6 +163,7 @@ final class FastPathTest {
   }
 
   @Test
+  @Tag("soak")
   void everyRequestLineGetsTheSameResponseWhereverItIsSplit() {
     for (String line : LINES) {
       String body = line.startsWith("P") ? "Content-Length: 3\r\n\r\nv\u00ff\n" : "\r\n";
@@ -172,6 +173,7 @@ final class FastPathTest {
   }
 
   @Test
+  @Tag("soak")
   void everyHeaderFieldGetsTheSameResponseWhereverItIsSplit() {
     for (String field : FIELDS) {
       assertSame(true, "GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + field + "\r\n", NARROW);

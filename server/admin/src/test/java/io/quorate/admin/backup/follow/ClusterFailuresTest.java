@@ -100,7 +100,7 @@ final class ClusterFailuresTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("soak")
   void refusedBaseEndsTheBackupAlthoughItsWatchWorks() throws Exception {
     try (var backup = new RunningBackup(path, node.url())) {
       backup.awaitRestorable("first");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,8 +64,19 @@ final class PairedBlocksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 0", "5, 0", "20, 0", "50, 0", "50, 0.5", "150, 0.7"})
+  @CsvSource({"4, 0", "5, 0", "50, 0.5"})
   void atMostOneComparisonInTenReportsAFalseDifference(int cycles, double ownCorrelation) {
+    assertFewFalseDifferences(cycles, ownCorrelation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 0", "50, 0", "150, 0.7"})
+  @Tag("soak")
+  void falseDifferencesStayRareInOtherRuns(int cycles, double ownCorrelation) {
+    assertFewFalseDifferences(cycles, ownCorrelation);
+  }
+
+  private void assertFewFalseDifferences(int cycles, double ownCorrelation) {
     int medians = 0;
     int tails = 0;
     int throughputs = 0;
