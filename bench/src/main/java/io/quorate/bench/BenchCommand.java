@@ -77,13 +77,6 @@ final class BenchCommand extends LoadCommand {
   private @Nullable String only;
 
   @Option(
-      names = "--scaling",
-      description =
-          "instead of the table: how throughput and p99 grow with connections, value size, keys,"
-              + " followers and event loops")
-  private boolean scaling;
-
-  @Option(
       names = "--overload",
       description =
           "instead of the table: what Quorate and etcd serve when they are offered up to ten times"
@@ -149,23 +142,14 @@ final class BenchCommand extends LoadCommand {
     boolean builds = against != null || againstOptions != null;
     int fullRounds = builds ? BuildComparison.DEFAULT_ROUNDS : Plan.DEFAULT_ROUNDS;
     int roundCount = roundCount(quick ? Plan.QUICK_ROUNDS : fullRounds);
-    if (overload && (scaling || builds)) {
-      throw CommandException.badUsage("--overload takes no --scaling or --against");
+    if (overload && builds) {
+      throw CommandException.badUsage("--overload takes no --against or --against-options");
     }
     Set<Row> requested = only == null || overload ? EnumSet.allOf(Row.class) : rows(only);
     Set<Scenario> scenarios =
         only != null && overload
             ? named(only, Scenario.class, Scenario::id)
             : EnumSet.allOf(Scenario.class);
-    if (scaling && only != null) {
-      throw CommandException.flag("--only", only, "nothing together with --scaling");
-    }
-    if (scaling && rounds != null) {
-      throw CommandException.badUsage("--scaling takes one turn a point and no --rounds");
-    }
-    if (builds && scaling) {
-      throw CommandException.badUsage("--scaling measures one build: leave out --against");
-    }
     if (builds && roundCount < 2) {
       throw CommandException.badUsage("--rounds: comparing two builds takes at least 2");
     }
@@ -180,14 +164,14 @@ final class BenchCommand extends LoadCommand {
           if (overload) {
             return modes.overload(scenarios);
           }
-          return scaling ? modes.curves() : modes.table(requested);
+          return modes.table(requested);
         });
   }
 
   private int measureLatency(Terminal terminal) throws CommandException {
-    if (features || queues || overload || scaling || against != null || againstOptions != null) {
+    if (features || queues || overload || against != null || againstOptions != null) {
       throw CommandException.badUsage(
-          "--latency takes no --features, --queues, --overload, --scaling, --against or"
+          "--latency takes no --features, --queues, --overload, --against or"
               + " --against-options");
     }
     Set<Subject> subjects =
@@ -200,9 +184,9 @@ final class BenchCommand extends LoadCommand {
   }
 
   private int timeFeatures(Terminal terminal) throws CommandException {
-    if (queues || overload || scaling || quick || against != null || againstOptions != null) {
+    if (queues || overload || quick || against != null || againstOptions != null) {
       throw CommandException.badUsage(
-          "--features takes no --queues, --overload, --scaling, --quick, --against or"
+          "--features takes no --queues, --overload, --quick, --against or"
               + " --against-options");
     }
     Selection selection = Selection.parse(only);
@@ -213,9 +197,9 @@ final class BenchCommand extends LoadCommand {
   }
 
   private int compareQueues(Terminal terminal) throws CommandException {
-    if (overload || scaling || quick || againstOptions != null) {
+    if (overload || quick || againstOptions != null) {
       throw CommandException.badUsage(
-          "--queues takes no --overload, --scaling, --quick or --against-options");
+          "--queues takes no --overload, --quick or --against-options");
     }
     if (against == null) {
       throw CommandException.badUsage("--queues needs --against, with the other build's checkout");

@@ -87,19 +87,6 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     return stopped || results.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
-  int curves() throws CommandException {
-    List<ScalingCurve> measured = new Scaling(bench).measure();
-    String markdown = heading() + ScalingReport.markdown(measured);
-    write(directory.resolve("scaling.json"), ScalingReport.json(measured));
-    write(directory.resolve("scaling.md"), markdown);
-    ScalingReport.draw(measured, directory);
-    bench.context().out().println();
-    bench.context().out().print(markdown);
-    bench.context().out().println("written to " + directory);
-    boolean broken = measured.stream().anyMatch(ScalingCurve::isBroken);
-    return bench.context().stop().isRequested() || broken ? ExitStatus.FAILED : 0;
-  }
-
   int overload(Set<Scenario> scenarios) throws CommandException {
     requireRealDisk();
     String etcd = Objects.requireNonNull(Versions.of(bench).get(Tool.ETCD.command()));

@@ -50,12 +50,8 @@ final class BenchCommandTest {
         "--rounds many",
         "--only nothing",
         "--only get,,put-bare",
-        "--only get --scaling",
-        "--scaling --rounds 3",
         "--overload --against server.jar",
-        "--overload --scaling",
         "--only get --overload",
-        "--scaling --against server.jar",
         "--rounds 1 --against server.jar",
         "--latency --overload",
         "--latency --against server.jar",
@@ -64,7 +60,7 @@ final class BenchCommandTest {
         "--queues --against old --overload",
         "--quick --queues --against old",
         "--only ycsb-a --queues --against old",
-        "--features --scaling",
+        "--features --overload",
         "--only ycsb-a --features",
         "--no-such-flag",
         "stray"
@@ -105,7 +101,7 @@ final class BenchCommandTest {
   @Test
   void helpNamesTheTools() {
     assertThat(run("--help")).isZero();
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("wrk", "valkey-server", "--scaling");
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("wrk", "valkey-server", "--latency");
   }
 
   @Test

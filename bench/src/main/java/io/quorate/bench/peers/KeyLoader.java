@@ -32,7 +32,7 @@ public final class KeyLoader {
     for (long stored = bench.keys(leader); stored < keys; ) {
       Duration length = Duration.ofSeconds(runSeconds);
       long first = Math.max(0, stored - OVERLAP);
-      wrk.run(leader, Wrk.CONNECTIONS, length, Wrk.Script.FILL, quorum, first, keys - 1);
+      wrk.run(leader, length, Wrk.Script.FILL, quorum, first, keys - 1);
       long now = bench.keys(leader);
       if (now <= stored) {
         throw CommandException.failed("filling: " + leader + " stays at " + now + " keys");

@@ -36,20 +36,18 @@ public final class Wrk {
   }
 
   /**
-   * Loads a node for {@code length}, in whole seconds.
+   * Loads a node for {@code length}, in whole seconds, and returns the requests per second.
    *
    * @param arguments of the script
    * @throws CommandException when any request failed
    */
-  public WrkReport run(
-      NodeUrl node, int connections, Duration length, Script script, long... arguments)
+  public double run(NodeUrl node, Duration length, Script script, long... arguments)
       throws CommandException {
-    List<String> command = command(node, connections, length, script, arguments);
-    return WrkReport.read(bench.run("wrk", command, length.plus(SLACK)));
+    List<String> command = command(node, length, script, arguments);
+    return WrkOutput.perSecond(bench.run("wrk", command, length.plus(SLACK)));
   }
 
-  private List<String> command(
-      NodeUrl node, int connections, Duration length, Script script, long... arguments)
+  private List<String> command(NodeUrl node, Duration length, Script script, long... arguments)
       throws CommandException {
     Path wrk = Tool.WRK.find();
     if (wrk == null) {
@@ -60,11 +58,10 @@ public final class Wrk {
             List.of(
                 wrk.toString(),
                 "-t1",
-                "-c" + connections,
+                "-c" + CONNECTIONS,
                 "-d" + Math.max(1, length.toSeconds()) + "s",
                 "--timeout",
                 "10s",
-                "--latency",
                 "-s",
                 file(script).toString()));
 
@@ -89,11 +86,11 @@ public final class Wrk {
    * @param pipelineDepth how many requests each connection sends at once
    */
   public double gets(NodeUrl node, int pipelineDepth, Duration length) throws CommandException {
-    return run(node, CONNECTIONS, length, Script.GET, pipelineDepth, KEYS).perSecond();
+    return run(node, length, Script.GET, pipelineDepth, KEYS);
   }
 
   /** PUT of 64 bytes to 100 keys. */
   public double puts(NodeUrl node, int quorum, Duration length) throws CommandException {
-    return run(node, CONNECTIONS, length, Script.PUT, quorum).perSecond();
+    return run(node, length, Script.PUT, quorum, KEYS);
   }
 }

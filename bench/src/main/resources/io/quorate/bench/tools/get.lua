@@ -1,5 +1,4 @@
 -- Reads keys at random. Arguments: requests that are sent at once, keys.
-local HELD = 100
 local held = {}
 local deep, keys
 
@@ -15,12 +14,11 @@ end
 function init(args)
   deep = tonumber(args[1])
   keys = tonumber(args[2])
-  for first = 0, math.min(keys, HELD) - 1 do
+  for first = 0, keys - 1 do
     held[first] = block(first)
   end
 end
 
 function request()
-  local first = math.random(0, keys - 1)
-  return held[first] or block(first)
+  return held[math.random(0, keys - 1)]
 end

@@ -16,25 +16,22 @@ final class ToolOutputTest {
   private static final String GARBAGE = "no such\nthing\tas this";
 
   @Test
-  void wrkOutputContainsRateRequestsAndP99() throws Exception {
-    WrkReport report = WrkReport.read(sample("wrk.txt"));
-    assertThat(report.perSecond()).isEqualTo(9_382.77);
-    assertThat(report.requests()).isEqualTo(9_405);
-    assertThat(report.p99Micros()).isEqualTo(174_150);
+  void wrkOutputContainsTheRate() throws Exception {
+    assertThat(WrkOutput.perSecond(sample("wrk.txt"))).isEqualTo(9_382.77);
   }
 
   @Test
   void wrkRunWithErrorsIsNoMeasurement() throws Exception {
     String refused = sample("wrk.txt") + "  Non-2xx or 3xx responses: 17\n";
-    assertOneLine(() -> WrkReport.read(refused), "17 of");
+    assertOneLine(() -> WrkOutput.perSecond(refused), "17 of");
     String cut = sample("wrk.txt") + "  Socket errors: connect 0, read 3, write 0, timeout 0\n";
-    assertOneLine(() -> WrkReport.read(cut), "read 3");
+    assertOneLine(() -> WrkOutput.perSecond(cut), "read 3");
   }
 
   @Test
   void wrkRunWithoutResponsesIsNoMeasurement() throws Exception {
     String silent = sample("wrk.txt").replaceAll("\\d+ requests in ", "0 requests in ");
-    assertOneLine(() -> WrkReport.read(silent), "not one request");
+    assertOneLine(() -> WrkOutput.perSecond(silent), "not one request");
   }
 
   @Test
@@ -56,13 +53,13 @@ final class ToolOutputTest {
 
   @Test
   void errorForUnreadableOutputNamesTheToolInOneLine() {
-    assertOneLine(() -> WrkReport.read(GARBAGE), "wrk: no Requests/sec");
+    assertOneLine(() -> WrkOutput.perSecond(GARBAGE), "wrk: no Requests/sec");
     assertOneLine(() -> ClassHistogram.liveBytes(GARBAGE), "jcmd: no total");
     assertOneLine(() -> ProcFile.cpuSeconds(GARBAGE), "/proc/pid/stat: no times");
     assertOneLine(() -> ProcFile.cpuSeconds("1 (sh) S 1"), "/proc/pid/stat: no times");
     assertOneLine(() -> ProcFile.residentMegabytes(GARBAGE), "/proc/pid/status: no VmRSS");
-    assertOneLine(() -> WrkReport.read(""), "nothing");
-    assertOneLine(() -> WrkReport.read("x".repeat(10_000)), "xxx...");
+    assertOneLine(() -> WrkOutput.perSecond(""), "nothing");
+    assertOneLine(() -> WrkOutput.perSecond("x".repeat(10_000)), "xxx...");
   }
 
   private static void assertOneLine(ThrowingCallable reading, String part) {

@@ -1,4 +1,4 @@
-/** The charts of one sweep and of a scaling benchmark, with their captions. */
+/** The charts of one sweep, with their captions. */
 @NullMarked
 package io.quorate.charts.plot;
 

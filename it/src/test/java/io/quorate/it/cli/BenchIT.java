@@ -67,7 +67,7 @@ final class BenchIT {
     tool(
         tools.resolve("wrk"),
         """
-        printf '     99%%    1.00ms\\n  100 requests in 1.00s, 1MB read\\nRequests/sec:  100.00\\n'
+        printf '  100 requests in 1.00s, 1MB read\\nRequests/sec:  100.00\\n'
         """);
     tool(
         tools.resolve("nginx"),
