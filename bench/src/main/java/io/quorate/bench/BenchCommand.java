@@ -1,13 +1,13 @@
 package io.quorate.bench;
 
-import io.quorate.bench.builds.BuildComparison;
-import io.quorate.bench.features.FeatureTable;
+import io.quorate.bench.builds.BuildRows;
+import io.quorate.bench.features.FeatureRows;
 import io.quorate.bench.features.Selection;
 import io.quorate.bench.latency.Latency;
 import io.quorate.bench.latency.Subject;
 import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.queues.Condition;
-import io.quorate.bench.queues.QueueComparison;
+import io.quorate.bench.queues.QueueRows;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
@@ -55,11 +55,11 @@ final class BenchCommand extends LoadCommand {
           "turns of each compared system (default "
               + Plan.DEFAULT_ROUNDS
               + "; "
-              + BuildComparison.DEFAULT_ROUNDS
+              + BuildRows.DEFAULT_ROUNDS
               + " for two builds; "
-              + QueueComparison.DEFAULT_ROUNDS
+              + QueueRows.DEFAULT_ROUNDS
               + " with --queues; "
-              + FeatureTable.DEFAULT_ROUNDS
+              + FeatureRows.DEFAULT_ROUNDS
               + " with --features; "
               + Latency.DEFAULT_ROUNDS
               + " with --latency; "
@@ -140,7 +140,7 @@ final class BenchCommand extends LoadCommand {
       return compareQueues(terminal);
     }
     boolean builds = against != null || againstOptions != null;
-    int fullRounds = builds ? BuildComparison.DEFAULT_ROUNDS : Plan.DEFAULT_ROUNDS;
+    int fullRounds = builds ? BuildRows.DEFAULT_ROUNDS : Plan.DEFAULT_ROUNDS;
     int roundCount = roundCount(quick ? Plan.QUICK_ROUNDS : fullRounds);
     if (overload && builds) {
       throw CommandException.badUsage("--overload takes no --against or --against-options");
@@ -192,7 +192,7 @@ final class BenchCommand extends LoadCommand {
     Selection selection = Selection.parse(only);
     return run(
         terminal,
-        Plan.full(roundCount(FeatureTable.DEFAULT_ROUNDS)),
+        Plan.full(roundCount(FeatureRows.DEFAULT_ROUNDS)),
         modes -> modes.features(selection));
   }
 
@@ -209,7 +209,7 @@ final class BenchCommand extends LoadCommand {
         only == null ? EnumSet.allOf(Condition.class) : named(only, Condition.class, Condition::id);
     return run(
         terminal,
-        Plan.full(roundCount(QueueComparison.DEFAULT_ROUNDS)),
+        Plan.full(roundCount(QueueRows.DEFAULT_ROUNDS)),
         modes -> modes.queues(other, conditions));
   }
 

@@ -1,11 +1,14 @@
 package io.quorate.bench;
 
+import io.quorate.bench.comparison.ComparisonRunner;
+import io.quorate.bench.comparison.RowSet;
+import io.quorate.bench.comparison.ComparisonReport;
 import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.builds.Build;
-import io.quorate.bench.builds.BuildComparison;
+import io.quorate.bench.builds.BuildRows;
 import io.quorate.bench.builds.BuildReport;
 import io.quorate.bench.features.FeatureReport;
-import io.quorate.bench.features.FeatureTable;
+import io.quorate.bench.features.FeatureRows;
 import io.quorate.bench.features.Selection;
 import io.quorate.bench.latency.Latency;
 import io.quorate.bench.latency.LatencyPicture;
@@ -20,7 +23,7 @@ import io.quorate.bench.overload.Scenario;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.queues.Checkout;
 import io.quorate.bench.queues.Condition;
-import io.quorate.bench.queues.QueueComparison;
+import io.quorate.bench.queues.QueueRows;
 import io.quorate.bench.queues.QueueReport;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
@@ -165,10 +168,7 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
       other = other.withOptions(Path.of(againstOptions));
     }
     requireRealDisk();
-    BuildReport report =
-        new BuildComparison(bench, Build.of(jar(), bench.scratch()), other, load).measure();
-    publish("builds", report.json(), report.markdown());
-    return 0;
+    return compare(new BuildRows(bench, Build.of(jar(), bench.scratch()), other, load));
   }
 
   int queues(Path otherRoot, Set<Condition> conditions) throws CommandException {
@@ -178,17 +178,21 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
     if (Tool.PYTHON.find() == null) {
       throw CommandException.failed(Tool.PYTHON.missing());
     }
-    QueueReport report =
-        new QueueComparison(bench, own, other, RealDisk.fsyncMillis(directory)).measure(conditions);
-    publish("queues", report.json(), report.markdown());
-    return report.problems().isEmpty() ? 0 : ExitStatus.FAILED;
+    return compare(new QueueRows(bench, own, other, conditions, RealDisk.fsyncMillis(directory)));
   }
 
   int features(Selection selection) throws CommandException {
     requireRealDisk();
-    FeatureReport report = new FeatureTable(bench, sources(), selection).measure();
-    publish("features", report.json(), report.markdown());
-    return bench.context().stop().isRequested() || report.anyFailed() ? ExitStatus.FAILED : 0;
+    return compare(new FeatureRows(bench, sources(), selection));
+  }
+
+  private int compare(RowSet rows) throws CommandException {
+    ComparisonReport report = ComparisonRunner.run(bench, rows);
+    if (report.isEmpty()) {
+      throw CommandException.badUsage("--only: no row has this combination of names; leave one out");
+    }
+    publish(report.legend().name(), report.json(), report.markdown());
+    return report.isComplete() ? 0 : ExitStatus.FAILED;
   }
 
   private static Load onlyLoad(Set<Row> requested) throws CommandException {

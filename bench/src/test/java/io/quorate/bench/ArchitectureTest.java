@@ -26,6 +26,7 @@ final class ArchitectureTest {
               "io.quorate.bench.features",
               "io.quorate.bench.queues",
               "io.quorate.bench.builds",
+              "io.quorate.bench.comparison",
               "io.quorate.bench.overload",
               "io.quorate.bench.latency",
               "io.quorate.bench.rows",

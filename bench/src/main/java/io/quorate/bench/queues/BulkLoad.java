@@ -1,5 +1,6 @@
 package io.quorate.bench.queues;
 
+import io.quorate.bench.comparison.Readings;
 import io.quorate.bench.fixtures.HttpRequests;
 import io.quorate.bench.fixtures.RetryingClients;
 import io.quorate.bench.tools.Bench;
@@ -76,9 +77,9 @@ final class BulkLoad implements AutoCloseable {
   }
 
   /** After {@link #stop}, waits for the open writes, and returns the outcomes of all. */
-  Timings await() throws CommandException {
+  Readings await() throws CommandException {
     bench.await(writers::isIdle, RESPONSE_TIMEOUT.multipliedBy(2), POLL, "the load does not end");
-    return new Timings(List.copyOf(millis), List.copyOf(failures));
+    return new Readings(List.copyOf(millis), List.copyOf(failures));
   }
 
   @Override

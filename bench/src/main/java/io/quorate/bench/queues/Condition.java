@@ -5,38 +5,26 @@ import java.util.Locale;
 
 /** The links and disks of a cluster, and the earliest confirmation that they allow. */
 public enum Condition {
-  NEAR("Near links", 2),
-  DISTANT("Round trips of 200 ms", 2),
-  NARROW("8 Mbit/s to each follower", 2),
-  ONE_NARROW("8 Mbit/s to one follower of four", 4),
-  SLOW_FSYNC("Fsyncs of 100 ms", 2);
+  NEAR,
+  DISTANT,
+  NARROW,
+  ONE_NARROW,
+  SLOW_FSYNC;
 
   static final long NARROW_BYTES_PER_SECOND = 1_000_000;
-
-  private final String title;
-  private final int followers;
-
-  Condition(String title, int followers) {
-    this.title = title;
-    this.followers = followers;
-  }
 
   /** The name for {@code --only}. */
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String title() {
-    return title;
-  }
-
   int followers() {
-    return followers;
+    return this == ONE_NARROW ? 4 : 2;
   }
 
   int narrowFollowers() {
     return switch (this) {
-      case NARROW -> followers;
+      case NARROW -> followers();
       case ONE_NARROW -> 1;
       case NEAR, DISTANT, SLOW_FSYNC -> 0;
     };
@@ -52,7 +40,7 @@ public enum Condition {
 
   /** Whether the other followers are too few for this quorum. */
   boolean needsNarrowLink(WriteQuorum quorum) {
-    return quorum.required(followers) > followers - narrowFollowers();
+    return quorum.required(followers()) > followers() - narrowFollowers();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.quorate.bench.queues;
 
+import io.quorate.bench.comparison.Readings;
 import io.quorate.bench.app.ApplicationProcess;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.peers.LimitedDisk;
@@ -89,14 +90,28 @@ final class Side implements AutoCloseable {
   }
 
   /** Waits for the outcomes of the next call that was begun. */
-  Timings await(Language language, Duration length) throws CommandException {
-    Timings timings = Timings.parse(driver(language).receive(length));
+  Readings await(Language language, Duration length) throws CommandException {
+    Readings millis = parse(driver(language).receive(length));
     lastResponseNanos = System.nanoTime();
-    return timings;
+    return millis;
+  }
+
+  /** Reads a line of a {@link QueueDriver}. */
+  static Readings parse(String line) {
+    List<Double> millis = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (String word : line.split(" ", -1)) {
+      try {
+        millis.add(Double.parseDouble(word));
+      } catch (NumberFormatException cause) {
+        failures.add(word);
+      }
+    }
+    return new Readings(millis, failures);
   }
 
   /** Makes the call once, when the cluster has been idle. */
-  Timings callAfterIdleTime(Language language, Call call) throws CommandException {
+  Readings callAfterIdleTime(Language language, Call call) throws CommandException {
     Duration remaining = IDLE.minusNanos(System.nanoTime() - lastResponseNanos);
     bench.pause(remaining.isNegative() ? Duration.ZERO : remaining);
     begin(language, List.of(call), Duration.ZERO);

@@ -1,12 +1,16 @@
 package io.quorate.bench.queues;
 
+import io.quorate.bench.comparison.ComparedRow;
+import io.quorate.bench.comparison.Readings;
+import io.quorate.bench.comparison.Subject;
+import io.quorate.charts.Numbers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies each load to both builds under one condition. A cell may occur twice in a turn. */
+/** Applies each load to both builds under one condition. A row may occur twice in a turn. */
 final class Turns {
   private static final int WARM_UP_BURSTS = 15;
   private static final int BURSTS = 5;
@@ -55,27 +59,27 @@ final class Turns {
   }
 
   /** The builds alternate, so that each burst has the machine to itself. */
-  List<Cell> burstsAfterIdleTime() throws CommandException {
-    List<Cell> cells = new ArrayList<>();
+  List<ComparedRow> burstsAfterIdleTime() throws CommandException {
+    List<ComparedRow> rows = new ArrayList<>();
     for (int burst = 0; burst < BURSTS; burst++) {
       for (Language language : Language.values()) {
-        Timings ours = own.callAfterIdleTime(language, Call.BURST);
-        Timings theirs = other.callAfterIdleTime(language, Call.BURST);
-        cells.add(cell("idle", Call.BURST, language.title(), ours, theirs));
+        Readings ours = own.callAfterIdleTime(language, Call.BURST);
+        Readings theirs = other.callAfterIdleTime(language, Call.BURST);
+        rows.add(row("idle", Call.BURST, language.title(), ours, theirs));
       }
     }
-    return checked(cells);
+    return checked(rows);
   }
 
   /** Both builds run at the same time, so that they see the same machine. */
-  List<Cell> besideBulkLoad(WriteQuorum quorum) throws CommandException {
+  List<ComparedRow> besideBulkLoad(WriteQuorum quorum) throws CommandException {
     String load = quorum == WriteQuorum.DEFAULT ? "bulk, default" : "bulk, w=" + quorum.label();
     // A load with w=0 goes at the pace of the default quorum.
     boolean fillsANeededLink =
         condition.needsNarrowLink(quorum) || condition.needsNarrowLink(WriteQuorum.DEFAULT);
     Duration length = fillsANeededLink ? LENGTH_ON_FULL_LINK : LENGTH;
     Call bulk = Call.bulk(quorum);
-    List<Cell> cells = new ArrayList<>();
+    List<ComparedRow> rows = new ArrayList<>();
     try (BulkLoad ownLoad = own.startLoad(bulk);
         BulkLoad otherLoad = other.startLoad(bulk)) {
       bench.pause(LEAD);
@@ -85,26 +89,32 @@ final class Turns {
       }
       for (Call call : Call.BESIDE_LOAD) {
         for (Language language : Language.values()) {
-          Timings ours = own.await(language, length);
-          Timings theirs = other.await(language, length);
-          cells.add(cell(load, call, language.title(), ours, theirs));
+          Readings ours = own.await(language, length);
+          Readings theirs = other.await(language, length);
+          rows.add(row(load, call, language.title(), ours, theirs));
         }
       }
       ownLoad.stop();
       otherLoad.stop();
-      cells.add(cell(load, bulk, "HTTP", ownLoad.await(), otherLoad.await()));
+      rows.add(row(load, bulk, "HTTP", ownLoad.await(), otherLoad.await()));
     }
-    return checked(cells);
+    return checked(rows);
   }
 
-  private Cell cell(String load, Call call, String client, Timings ours, Timings theirs) {
-    Cell.Subject subject = new Cell.Subject(condition, load, call, client);
-    return new Cell(subject, condition.earliestMillis(call, diskFsyncMillis), ours, theirs);
+  private ComparedRow row(String load, Call call, String client, Readings ours, Readings theirs) {
+    double earliestMillis = condition.earliestMillis(call, diskFsyncMillis);
+    Subject subject =
+        Subject.of("condition", condition.id())
+            .and("load", load)
+            .and("call", call.title())
+            .and("client", client)
+            .and("earliest", Numbers.fixed(earliestMillis, 1));
+    return new ComparedRow(subject, new QueueJudge(call, earliestMillis), ours, theirs);
   }
 
-  private List<Cell> checked(List<Cell> cells) throws CommandException {
+  private List<ComparedRow> checked(List<ComparedRow> rows) throws CommandException {
     own.requireSameLeader();
     other.requireSameLeader();
-    return cells;
+    return rows;
   }
 }

@@ -235,6 +235,11 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
     }
   }
 
+  /** Fails if the user has requested a stop. */
+  public void failIfStopped() throws CommandException {
+    pause(Duration.ZERO);
+  }
+
   /** How many keys a node holds. */
   public long keys(NodeUrl node) throws CommandException {
     return statusNumber(node, "keys");

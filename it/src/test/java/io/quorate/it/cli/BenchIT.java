@@ -2,6 +2,7 @@ package io.quorate.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.it.support.util.JarRun;
@@ -56,6 +57,21 @@ final class BenchIT {
     }
   }
 
+  /** The smallest run of the runner and the report that all comparisons share. */
+  @Test
+  void comparisonOfFeaturesTimesBothSizesOfTheSelectedRow() throws Exception {
+    JsonNode rows = compare("features", "--features", "--only=get,http,text");
+
+    assertThat(rows).hasSize(1);
+    assertThat(rows.at("/0/subject/feature").asText()).isEqualTo("get");
+    assertThat(rows.findValues("figure"))
+        .hasSize(2)
+        .allMatch(millis -> millis.path("value").asDouble() > 0);
+    assertThat(directory.resolve("out/features.md"))
+        .content()
+        .contains("| text | get | 100 kB, 1 MB | http |");
+  }
+
   /**
    * Both tools are scripts. This nginx, like those before 1.19.5, does not know {@code -e}, and
    * exits.
@@ -99,35 +115,28 @@ final class BenchIT {
   @Test
   @Tag("soak")
   void comparisonOfBuildsLoadsBothAndReportsEachRound() throws Exception {
-    Path out = directory.resolve("out");
+    JsonNode rows = compare("builds", "--against=" + Jars.SERVER, "--rounds=2", "--quick");
 
-    runToSuccess("--against=" + Jars.SERVER, "--rounds=2", "--quick", "--out=" + out);
-
-    JsonNode report = new ObjectMapper().readTree(out.resolve("builds.json").toFile());
-    assertThat(report.path("rounds").findValues("per_second"))
-        .hasSize(8)
-        .allMatch(rate -> rate.asDouble() > 0);
-    assertThat(out.resolve("builds.md")).content().contains("| warm | operations/s |");
+    assertThat(rows.findValues("values"))
+        .hasSize(16)
+        .allSatisfy(
+            rounds -> assertThat(rounds).hasSize(2).allMatch(round -> round.asDouble() > 0));
+    assertThat(directory.resolve("out/builds.md")).content().contains("| warm | operations/s |");
   }
 
   /** A slow machine can only lengthen the calls, so no verdict is checked. */
   @Test
   @Tag("soak")
   void comparisonOfQueuesTimesBothClientsOfBothBuildsOnSlowDisks() throws Exception {
-    Path out = directory.resolve("out");
+    Path checkout = Jars.SERVER.resolve("../../..").normalize();
 
-    runToSuccess(
-        "--queues",
-        "--against=" + Jars.SERVER.resolve("../../..").normalize(),
-        "--only=slow-fsync",
-        "--out=" + out);
+    JsonNode rows = compare("queues", "--queues", "--against=" + checkout, "--only=slow-fsync");
 
-    JsonNode cells = new ObjectMapper().readTree(out.resolve("queues.json").toFile()).path("cells");
-    assertThat(cells.findValuesAsText("client")).contains("Java", "Python", "HTTP");
-    for (JsonNode cell : cells) {
-      double minMillis = cell.path("earliest_millis").asDouble() > 0 ? 100 : 0;
-      assertThat(cell.findValues("millis"))
-          .as(cell.toString())
+    assertThat(rows.findValuesAsText("client")).contains("Java", "Python", "HTTP");
+    for (JsonNode row : rows) {
+      double minMillis = row.at("/subject/earliest").asDouble() > 0 ? 100 : 0;
+      assertThat(row.findValues("values"))
+          .as(row.toString())
           .hasSize(2)
           .allSatisfy(
               calls ->
@@ -135,11 +144,19 @@ final class BenchIT {
     }
   }
 
-  private void runToSuccess(String... arguments) throws IOException, InterruptedException {
+  /** Runs a comparison to its success, and returns the rows of the report with this name. */
+  private JsonNode compare(String report, String... options)
+      throws IOException, InterruptedException {
+    Path out = directory.resolve("out");
     Path log = directory.resolve("log");
+    String[] arguments =
+        Stream.concat(Stream.of(options), Stream.of("--out=" + out)).toArray(String[]::new);
     Process bench = JarRun.start(Jars.BENCH, Redirect.to(log.toFile()), arguments);
     bench.waitFor(15, TimeUnit.MINUTES);
     assertThat(bench.destroyForcibly().waitFor()).as(Files.readString(log)).isZero();
+    JsonNode json = new ObjectMapper().readTree(out.resolve(report + ".json").toFile());
+    assertThat(json.path("schema").asText()).isEqualTo("quorate-comparison-1");
+    return json.path("rows");
   }
 
   private static void tool(Path file, String script) throws IOException {

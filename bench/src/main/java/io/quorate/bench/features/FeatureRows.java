@@ -1,5 +1,7 @@
 package io.quorate.bench.features;
 
+import io.quorate.bench.comparison.ComparisonRunner;
+import io.quorate.bench.comparison.RowSet;
 import io.quorate.bench.app.ScriptDriver;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Certificates;
@@ -19,73 +21,76 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a cluster and the drivers for each variant, and measures the selected features. */
-public final class FeatureTable {
+public final class FeatureRows implements RowSet {
   public static final int DEFAULT_ROUNDS = 1;
 
   private static final int FOLLOWERS = 2;
 
+  /** For each feature: a busy machine must not pass for a cost that grows too fast. */
+  private static final int SPARE_TURNS = 3;
+
   private final Bench bench;
   private final Path root;
   private final Selection selection;
-  private final List<FeatureRow> rows = new ArrayList<>();
-  private final List<String> skipped = new ArrayList<>();
 
-  /** The command of each {@link ScriptedDriver}. */
+  /** The command of each {@link ScriptedDriver} that has been built. */
   private final Map<Interface, List<String>> programs = new EnumMap<>(Interface.class);
 
   /**
    * @param root the checkout whose commands and clients are measured
    */
-  public FeatureTable(Bench bench, Path root, Selection selection) {
+  public FeatureRows(Bench bench, Path root, Selection selection) {
     this.bench = bench;
     this.root = root;
     this.selection = selection;
   }
 
-  public FeatureReport measure() throws CommandException {
-    List<Interface> interfaces = selection.of(Interface.class);
-    if (interfaces.contains(Interface.PYTHON) && isInstalled(Tool.PYTHON)) {
+  @Override
+  public Legend legend() {
+    return new Legend(
+        "features", "large", "small", "Times are in milliseconds. Each is that of the fastest turn.");
+  }
+
+  @Override
+  public List<Group> groups() {
+    return selection.of(Variant.class).stream()
+        .map(variant -> new Group(Selection.id(variant), runner -> measure(variant, runner)))
+        .toList();
+  }
+
+  private void measure(Variant variant, ComparisonRunner runner) throws CommandException {
+    buildPrograms(runner);
+    if (variant != Variant.TLS) {
+      measure(variant, null, runner);
+    } else if (isInstalled(Tool.OPENSSL, runner)) {
+      measure(variant, Certificates.generate(bench, root.resolve("docker/certificates")), runner);
+    }
+  }
+
+  private void buildPrograms(ComparisonRunner runner) throws CommandException {
+    List<Interface> missing = new ArrayList<>(selection.of(Interface.class));
+    missing.removeAll(programs.keySet());
+    if (missing.contains(Interface.PYTHON) && isInstalled(Tool.PYTHON, runner)) {
       programs.put(Interface.PYTHON, ScriptDriver.pythonProgram(root, "feature_driver.py"));
     }
-    if (interfaces.contains(Interface.TYPESCRIPT)
-        && isInstalled(Tool.NODE)
-        && isInstalled(Tool.NPM)) {
+    if (missing.contains(Interface.TYPESCRIPT)
+        && isInstalled(Tool.NODE, runner)
+        && isInstalled(Tool.NPM, runner)) {
       programs.put(
           Interface.TYPESCRIPT, ScriptDriver.typeScriptProgram(bench, root, "feature-driver.js"));
     }
-    for (Variant variant : selection.of(Variant.class)) {
-      if (isStopped()) {
-        break;
-      }
-      if (variant != Variant.TLS) {
-        measure(variant, null);
-      } else if (isInstalled(Tool.OPENSSL)) {
-        measure(variant, Certificates.generate(bench, root.resolve("docker/certificates")));
-      }
-    }
-    if (isStopped()) {
-      skipped.add("the remaining rows: " + StopSignal.STOPPED);
-    }
-    if (rows.isEmpty() && skipped.isEmpty()) {
-      throw CommandException.badUsage(
-          "--only: these interfaces have none of these features; name another interface");
-    }
-    return new FeatureReport(rows, skipped);
   }
 
-  private boolean isStopped() {
-    return bench.context().stop().isRequested();
-  }
-
-  private boolean isInstalled(Tool tool) {
+  private static boolean isInstalled(Tool tool, ComparisonRunner runner) {
     boolean installed = tool.find() != null;
     if (!installed) {
-      skipped.add(tool.missing());
+      runner.skip(tool.missing());
     }
     return installed;
   }
 
-  private void measure(Variant variant, @Nullable Certificates tls) throws CommandException {
+  private void measure(Variant variant, @Nullable Certificates tls, ComparisonRunner runner)
+      throws CommandException {
     CommandCredentials credentials = tls == null ? CommandCredentials.NONE : tls.trust();
     Map<String, String> variables = tls == null ? Map.of() : tls.nodeVariables();
     try (HttpClient http = new HttpClient(credentials);
@@ -113,7 +118,7 @@ public final class FeatureTable {
             drivers.put(via, driver);
           }
         }
-        measureFeatures(new FeatureTimer(bench, fixture, variant, drivers));
+        measureFeatures(new FeatureTimer(bench, fixture, variant, drivers), runner);
       } finally {
         drivers.values().forEach(Driver::close);
       }
@@ -129,14 +134,11 @@ public final class FeatureTable {
         : new ScriptedDriver(bench, Selection.id(language), program, endpoint);
   }
 
-  private void measureFeatures(FeatureTimer timer) {
+  private void measureFeatures(FeatureTimer timer, ComparisonRunner runner)
+      throws CommandException {
     for (Feature feature : selection.of(Feature.class)) {
       bench.printProgress(Selection.id(feature) + ", " + Selection.id(timer.variant()));
-      List<FeatureRow> measured = timer.measure(feature);
-      if (isStopped()) {
-        return;
-      }
-      rows.addAll(measured);
+      runner.repetition(SPARE_TURNS).measure(settled -> timer.turn(feature, settled));
     }
   }
 }

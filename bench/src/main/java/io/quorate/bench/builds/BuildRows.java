@@ -1,5 +1,9 @@
 package io.quorate.bench.builds;
 
+import io.quorate.bench.comparison.ComparedRow;
+import io.quorate.bench.comparison.ComparisonRunner;
+import io.quorate.bench.comparison.RowSet;
+import java.util.stream.Stream;
 import io.quorate.bench.app.Application;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.tools.Bench;
@@ -20,7 +24,7 @@ import java.util.concurrent.FutureTask;
  * changes gain, and this way both builds see the same drift. Each round has new nodes, because two
  * JVMs never compile the same code alike.
  */
-public final class BuildComparison {
+public final class BuildRows implements RowSet {
   /** Enough to resolve about 3 %, and even, so that each build starts first equally often. */
   public static final int DEFAULT_ROUNDS = 8;
 
@@ -32,12 +36,6 @@ public final class BuildComparison {
   /** Twice the limit of one cluster, because two share the cores. */
   private static final Duration MAX_WARM_UP = Duration.ofMinutes(3);
 
-  /**
-   * @param cold the first period of load on new nodes
-   * @param warm a period after the warm-up
-   */
-  record Round(Turn.Pair cold, Turn.Pair warm) {}
-
   /** What a round does with its two clusters. */
   private interface Work<T> {
     T run(LoadedCluster own, LoadedCluster other) throws CommandException;
@@ -48,8 +46,9 @@ public final class BuildComparison {
   private final Build other;
   private final Application.Load load;
   private final Duration period;
+  private int roundsBegun;
 
-  public BuildComparison(Bench bench, Build own, Build other, Application.Load load) {
+  public BuildRows(Bench bench, Build own, Build other, Application.Load load) {
     this.bench = bench;
     this.own = own;
     this.other = other;
@@ -57,19 +56,38 @@ public final class BuildComparison {
     this.period = bench.plan().turn().multipliedBy(TURNS_PER_PERIOD);
   }
 
-  /** Runs all rounds of the plan. */
-  public BuildReport measure() throws CommandException {
-    bench.printProgress("warming up the client");
-    withNewClusters(true, (ours, theirs) -> loadBoth(ours, theirs, period));
-    List<Round> rounds = new ArrayList<>();
-    for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.printRound("both builds", round);
-      rounds.add(withNewClusters(round % 2 == 1, this::measureRound));
-    }
-    return new BuildReport(period.toSeconds(), rounds);
+  @Override
+  public Legend legend() {
+    return new Legend(
+        "builds",
+        "this build",
+        "other",
+        "Each round loads new nodes for "
+            + period.toSeconds()
+            + " s (cold), and again after a warm-up (warm). The figure of each build is the median"
+            + " of its rounds, and the ratio has its 95 % confidence interval. The nodes' CPU time"
+            + " excludes their JIT compilers.");
   }
 
-  private Round measureRound(LoadedCluster ours, LoadedCluster theirs) throws CommandException {
+  @Override
+  public List<Group> groups() {
+    return List.of(new Group("both builds", this::measure));
+  }
+
+  private void measure(ComparisonRunner runner) throws CommandException {
+    bench.printProgress("warming up the client");
+    withNewClusters(true, (ours, theirs) -> loadBoth(ours, theirs, period));
+    runner.repetition(/* spareTurns= */ 0).measure(settled -> nextRound());
+  }
+
+  private List<ComparedRow> nextRound() throws CommandException {
+    roundsBegun++;
+    bench.printRound("both builds", roundsBegun);
+    return withNewClusters(roundsBegun % 2 == 1, this::measureRound);
+  }
+
+  private List<ComparedRow> measureRound(LoadedCluster ours, LoadedCluster theirs)
+      throws CommandException {
     Turn.Pair cold = loadBoth(ours, theirs, period);
     WarmUp.run(
         length -> {
@@ -77,7 +95,8 @@ public final class BuildComparison {
           return pair.own().perSecond() + pair.other().perSecond();
         },
         MAX_WARM_UP);
-    return new Round(cold, loadBoth(ours, theirs, period));
+    Turn.Pair warm = loadBoth(ours, theirs, period);
+    return Stream.concat(cold.rows("cold").stream(), warm.rows("warm").stream()).toList();
   }
 
   /** The builds start first in turn, because the first has longer to compile its code. */

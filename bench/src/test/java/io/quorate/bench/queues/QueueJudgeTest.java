@@ -2,11 +2,14 @@ package io.quorate.bench.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.comparison.RowVerdict;
+import io.quorate.bench.comparison.Estimate;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class CellTest {
+final class QueueJudgeTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "exactly at the bound, 500 500 500, 400 400 400, MET",
@@ -23,8 +26,8 @@ final class CellTest {
     "only the other build fails, 4600 4600, 400 queue_timeout, MET"
   })
   void writeIsJudgedAgainstTheOtherBuild(
-      String situation, String own, String other, CellVerdict verdict) {
-    assertThat(Cells.write(own, other).verdict()).as(situation).isEqualTo(verdict);
+      String situation, String own, String other, RowVerdict verdict) {
+    assertThat(write(own, other)).as(situation).isEqualTo(verdict);
   }
 
   @Test
@@ -32,9 +35,9 @@ final class CellTest {
     String oneStall = "400 ".repeat(80) + "1400 ".repeat(20);
     String regularDelays = "400 400 400 400 1400 ".repeat(20);
 
-    assertThat(Cells.write(oneStall.strip(), "400 400").verdict()).isEqualTo(CellVerdict.UNCLEAR);
-    assertThat(Cells.write(regularDelays.strip(), "400 400").verdict())
-        .isEqualTo(CellVerdict.SLOWER);
+    assertThat(write(oneStall.strip(), "400 400")).isEqualTo(RowVerdict.UNCLEAR);
+    assertThat(write(regularDelays.strip(), "400 400"))
+        .isEqualTo(RowVerdict.SLOWER);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -50,7 +53,27 @@ final class CellTest {
     "within the limit but slower, 2, 90 90 90, 40 40 40, SLOWER"
   })
   void burstIsAlsoJudgedAgainstItsEarliestConfirmation(
-      String situation, double earliestMillis, String own, String other, CellVerdict verdict) {
-    assertThat(Cells.burst(earliestMillis, own, other).verdict()).as(situation).isEqualTo(verdict);
+      String situation, double earliestMillis, String own, String other, RowVerdict verdict) {
+    assertThat(verdict(new QueueJudge(Call.BURST, earliestMillis), own, other))
+        .as(situation)
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void figureIsTheMeanWithAnIntervalFromTheSecondCallOn() {
+    QueueJudge judge = new QueueJudge(Call.BURST, 200);
+
+    assertThat(judge.figure(List.of(300.0))).isEqualTo(Estimate.of(300));
+    assertThat(judge.figure(List.of(300.0, 300.0)))
+        .isEqualTo(new Estimate(300, new Estimate.Interval(300, 300)));
+  }
+
+  private static RowVerdict write(String own, String other) {
+    return verdict(new QueueJudge(Call.BESIDE_LOAD.get(0), 200), own, other);
+  }
+
+  /** Judges the lines that the drivers of both builds would print. */
+  private static RowVerdict verdict(QueueJudge judge, String own, String other) {
+    return judge.verdict(Side.parse(own), Side.parse(other));
   }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.bench.comparison;
+
+import org.jspecify.annotations.NullMarked;
