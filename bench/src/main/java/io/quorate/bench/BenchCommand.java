@@ -186,8 +186,7 @@ final class BenchCommand extends LoadCommand {
   private int timeFeatures(Terminal terminal) throws CommandException {
     if (queues || overload || quick || against != null || againstOptions != null) {
       throw CommandException.badUsage(
-          "--features takes no --queues, --overload, --quick, --against or"
-              + " --against-options");
+          "--features takes no --queues, --overload, --quick, --against or" + " --against-options");
     }
     Selection selection = Selection.parse(only);
     return run(
@@ -198,8 +197,7 @@ final class BenchCommand extends LoadCommand {
 
   private int compareQueues(Terminal terminal) throws CommandException {
     if (overload || quick || againstOptions != null) {
-      throw CommandException.badUsage(
-          "--queues takes no --overload, --quick or --against-options");
+      throw CommandException.badUsage("--queues takes no --overload, --quick or --against-options");
     }
     if (against == null) {
       throw CommandException.badUsage("--queues needs --against, with the other build's checkout");

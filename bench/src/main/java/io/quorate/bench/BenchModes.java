@@ -1,13 +1,11 @@
 package io.quorate.bench;
 
-import io.quorate.bench.comparison.ComparisonRunner;
-import io.quorate.bench.comparison.RowSet;
-import io.quorate.bench.comparison.ComparisonReport;
 import io.quorate.bench.app.Application.Load;
 import io.quorate.bench.builds.Build;
 import io.quorate.bench.builds.BuildRows;
-import io.quorate.bench.builds.BuildReport;
-import io.quorate.bench.features.FeatureReport;
+import io.quorate.bench.comparison.ComparisonReport;
+import io.quorate.bench.comparison.ComparisonRunner;
+import io.quorate.bench.comparison.RowSet;
 import io.quorate.bench.features.FeatureRows;
 import io.quorate.bench.features.Selection;
 import io.quorate.bench.latency.Latency;
@@ -24,7 +22,6 @@ import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.queues.Checkout;
 import io.quorate.bench.queues.Condition;
 import io.quorate.bench.queues.QueueRows;
-import io.quorate.bench.queues.QueueReport;
 import io.quorate.bench.results.Machine;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -40,7 +37,6 @@ import io.quorate.command.SavedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -189,7 +185,8 @@ record BenchModes(Bench bench, Path directory, String date, String typed) {
   private int compare(RowSet rows) throws CommandException {
     ComparisonReport report = ComparisonRunner.run(bench, rows);
     if (report.isEmpty()) {
-      throw CommandException.badUsage("--only: no row has this combination of names; leave one out");
+      throw CommandException.badUsage(
+          "--only: no row has this combination of names; leave one out");
     }
     publish(report.legend().name(), report.json(), report.markdown());
     return report.isComplete() ? 0 : ExitStatus.FAILED;

@@ -1,10 +1,9 @@
 package io.quorate.bench.builds;
 
+import io.quorate.bench.app.Application;
 import io.quorate.bench.comparison.ComparedRow;
 import io.quorate.bench.comparison.ComparisonRunner;
 import io.quorate.bench.comparison.RowSet;
-import java.util.stream.Stream;
-import io.quorate.bench.app.Application;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.WarmUp;
@@ -12,12 +11,12 @@ import io.quorate.command.CommandException;
 import io.quorate.loadgen.engine.client.StopSignal;
 import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /**
  * Loads a cluster of each build at the same time. A machine's speed drifts by more than most

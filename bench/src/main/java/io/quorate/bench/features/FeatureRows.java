@@ -1,8 +1,8 @@
 package io.quorate.bench.features;
 
+import io.quorate.bench.app.ScriptDriver;
 import io.quorate.bench.comparison.ComparisonRunner;
 import io.quorate.bench.comparison.RowSet;
-import io.quorate.bench.app.ScriptDriver;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Certificates;
 import io.quorate.bench.tools.Tool;
@@ -10,7 +10,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.command.CommandException;
 import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.loadgen.engine.client.HttpClient;
-import io.quorate.loadgen.engine.client.StopSignal;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import io.quorate.loadgen.engine.cluster.ScratchDirectory;
 import java.nio.file.Path;
@@ -48,7 +47,10 @@ public final class FeatureRows implements RowSet {
   @Override
   public Legend legend() {
     return new Legend(
-        "features", "large", "small", "Times are in milliseconds. Each is that of the fastest turn.");
+        "features",
+        "large",
+        "small",
+        "Times are in milliseconds. Each is that of the fastest turn.");
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class Latency {
         bench.printProgress("starting " + subject.title());
         servers.start(subject);
         if (subject != Subject.NETTY) {
-          RandomKeys.fill(bench, subject.wire(servers.awaitLeader(subject).port()), keys(bench));
+          RandomKeys.fill(bench, subject, servers.awaitLeader(subject).port(), keys(bench));
         }
       }
       latency.run(subjects, new LiveTurns(bench, servers, client));

@@ -1,8 +1,7 @@
 package io.quorate.bench.latency;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.EventLoop;
+import io.quorate.bench.peers.ClosedLoad;
 import io.quorate.bench.peers.LargeLoad;
 import io.quorate.bench.peers.Wire;
 import io.quorate.bench.tools.Bench;
@@ -11,14 +10,11 @@ import io.quorate.command.CommandException;
 import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.engine.client.Response;
-import io.quorate.loadgen.engine.client.StopSignal;
 import io.quorate.loadgen.engine.load.Protocol;
+import io.quorate.loadgen.engine.load.Quota;
 import io.quorate.loadgen.engine.workload.Workload;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +27,6 @@ final class RandomKeys implements Protocol {
   static final int VALUE_BYTES = 100;
 
   private static final String VALUE = "x".repeat(VALUE_BYTES);
-  private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(30);
 
   private final HttpClient client;
   private final Wire wire;
@@ -52,33 +47,19 @@ final class RandomKeys implements Protocol {
   }
 
   /** Writes each key once, in batches. */
-  static void fill(Bench bench, Wire wire, int keys) throws CommandException {
-    EventLoop loop = bench.client().loop();
-    Connection connection = wire.connect(bench.client());
-    try {
-      for (int first = 0; first < keys; first += Wire.MAX_BATCH_KEYS) {
-        if (bench.context().stop().isRequested()) {
-          throw CommandException.failed(StopSignal.STOPPED);
-        }
-        Map<String, String> values =
-            IntStream.range(first, Math.min(keys, first + Wire.MAX_BATCH_KEYS))
-                .mapToObj(RandomKeys::key)
-                .collect(Collectors.toMap(key -> key, key -> VALUE));
-        ByteBuf request = Unpooled.wrappedBuffer(wire.batch(values));
-        CompletableFuture<Response> pending = new CompletableFuture<>();
-        loop.execute(() -> connection.send(request, true, pending::complete));
-        Response response =
-            pending
-                .completeOnTimeout(
-                    Response.none("no response"), BATCH_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .join();
-        if (response.status() != Response.OK) {
-          throw CommandException.failed("filling: " + response.describe());
-        }
-      }
-    } finally {
-      loop.execute(connection::close);
-    }
+  static void fill(Bench bench, Subject subject, int port, int keys) throws CommandException {
+    Wire wire = subject.wire(port);
+    ClosedLoad.run(
+        bench,
+        new ClosedLoad.Clients(subject.title(), 1, () -> wire.connect(bench.client())),
+        number -> wire.batch(batch(Math.toIntExact(number * Wire.MAX_BATCH_KEYS), keys)),
+        Quota.ofWrites((keys + Wire.MAX_BATCH_KEYS - 1L) / Wire.MAX_BATCH_KEYS));
+  }
+
+  private static Map<String, String> batch(int first, int keys) {
+    return IntStream.range(first, Math.min(keys, first + Wire.MAX_BATCH_KEYS))
+        .mapToObj(RandomKeys::key)
+        .collect(Collectors.toMap(key -> key, key -> VALUE));
   }
 
   @Override

@@ -46,10 +46,11 @@ public enum Subject {
     };
   }
 
+  /** Two of three servers must have each write. */
   Wire wire(int port) {
     return switch (this) {
-      case QUORATE, NETTY -> new HttpWire(port);
-      case VALKEY -> new ValkeyWire(port);
+      case QUORATE, NETTY -> new HttpWire(port, /* quorum= */ null);
+      case VALKEY -> new ValkeyWire(port, /* replicas= */ 1);
       case ETCD -> new EtcdWire(port);
     };
   }

@@ -40,7 +40,7 @@ public final class BareReplicas implements AutoCloseable {
 
   /** These replicas as a load target. */
   public ReplicatedStore store() {
-    return ReplicatedStore.http("bare Netty", port, List.copyOf(servers));
+    return new ReplicatedStore("bare Netty", port, List.copyOf(servers), HttpWire::new);
   }
 
   @Override

@@ -3,17 +3,19 @@ package io.quorate.bench.peers;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.engine.client.LoadRequest;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.cluster.NodeProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -124,21 +126,22 @@ public final class EtcdCluster implements KillableCluster {
     return members;
   }
 
+  /** In the format of etcd's HTTP gateway. */
   @Override
-  public LoadRequest put(int key) {
-    return post("/v3/kv/put", HttpWrites.gatewayPut("key-" + key));
+  public byte[] put(int key) {
+    Map<String, String> put = Map.of("key", base64("key-" + key), "value", base64(SmallPuts.VALUE));
+    return HttpWire.request("POST /v3/kv/put", "", Json.compact(put));
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
   }
 
   @Override
   public Histogram timePuts(int clients, Duration maxPause, Duration length)
       throws CommandException {
-    return EtcdGrpcClient.time(bench, awaitLeader(bench).port(), clients, maxPause, length);
-  }
-
-  private static LoadRequest post(String path, String json) {
-    byte[] body = json.getBytes(StandardCharsets.US_ASCII);
-    return new LoadRequest(
-        "POST " + path + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n", body);
+    Wire wire = new EtcdWire(awaitLeader(bench).port());
+    return new SmallPuts(bench, "etcd", wire).latencies(clients, maxPause, length);
   }
 
   /** Each member reports its own id and the leader's. */

@@ -17,9 +17,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls etcd over gRPC, one call at a time. The first call connects, and the first one after a
  * disconnect reconnects. All state is confined to the event loop.
+ *
+ * <p>jetcd would handicap etcd where few clients write. After 40 s of warm-up, one client's median
+ * write took 42 % longer (22 to 66) through jetcd: 2.4 instead of 1.6 ms. With 64 clients, or at
+ * 2,500 requests a second, no handicap showed. Measured with jetcd 0.8.6 and three members of etcd
+ * 3.4, on two cores and Java 17.
  */
 public final class EtcdGrpcConnection {
   private static final String NO_RESPONSE = "no response";
+  private static final String STATUS = "grpc-status";
+  private static final String SUCCESS = "0";
 
   private final EventLoop loop;
   private final int port;
@@ -38,11 +45,11 @@ public final class EtcdGrpcConnection {
   public static RetryingClients.Connection puts(
       EventLoop loop, int port, LongFunction<String> keys, byte[] value) {
     EtcdGrpcConnection connection = new EtcdGrpcConnection(loop, port);
-    Http2Headers headers = EtcdGrpcClient.headers(port, "Put");
+    Http2Headers headers = EtcdMessages.headers(port, "Put");
     return new RetryingClients.Connection() {
       @Override
       public void send(long number, Consumer<@Nullable String> onEnd) {
-        connection.call(headers, EtcdGrpcClient.message(keys.apply(number), value), onEnd);
+        connection.call(headers, EtcdMessages.message(keys.apply(number), value), onEnd);
       }
 
       @Override
@@ -124,8 +131,8 @@ public final class EtcdGrpcConnection {
     public void onHeadersRead(
         ChannelHandlerContext context, int stream, Http2Headers fields, int padding, boolean end) {
       if (end) {
-        String status = String.valueOf(fields.get(EtcdGrpcClient.STATUS));
-        end(status.equals(EtcdGrpcClient.SUCCESS) ? null : "gRPC status " + status);
+        String status = String.valueOf(fields.get(STATUS));
+        end(status.equals(SUCCESS) ? null : "gRPC status " + status);
       }
     }
 

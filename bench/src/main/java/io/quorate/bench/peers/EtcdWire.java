@@ -7,6 +7,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.HttpClient;
 import io.quorate.loadgen.engine.client.Response;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,12 +27,12 @@ public record EtcdWire(int port) implements Wire {
 
   @Override
   public byte[] read(String key) {
-    return request("Range", EtcdGrpcClient.keyField(key));
+    return request("Range", EtcdMessages.keyField(key));
   }
 
   @Override
   public byte[] write(String key, String value) {
-    return request("Put", EtcdGrpcClient.putRequest(key, Requests.bytes(value)));
+    return request("Put", EtcdMessages.putRequest(key, value.getBytes(StandardCharsets.US_ASCII)));
   }
 
   @Override
@@ -39,23 +40,23 @@ public record EtcdWire(int port) implements Wire {
     ByteBuf operations = Unpooled.buffer();
     values.forEach(
         (key, value) -> {
-          ByteBuf put = EtcdGrpcClient.putRequest(key, Requests.bytes(value));
+          ByteBuf put = EtcdMessages.putRequest(key, value.getBytes(StandardCharsets.US_ASCII));
           operations.writeBytes(
-              EtcdGrpcClient.field(OPERATION_FIELD, EtcdGrpcClient.field(PUT_FIELD, put)));
+              EtcdMessages.field(OPERATION_FIELD, EtcdMessages.field(PUT_FIELD, put)));
         });
     return request("Txn", operations);
   }
 
   private static byte[] request(String method, ByteBuf body) {
     ByteBuf request = Unpooled.buffer().writeByte(METHODS.indexOf(method));
-    return ByteBufUtil.getBytes(request.writeBytes(EtcdGrpcClient.message(body)));
+    return ByteBufUtil.getBytes(request.writeBytes(EtcdMessages.message(body)));
   }
 
   @Override
   public Connection connect(HttpClient client) {
     EtcdGrpcConnection calls = new EtcdGrpcConnection(client.loop(), port);
     List<Http2Headers> headers =
-        METHODS.stream().map(method -> EtcdGrpcClient.headers(port, method)).toList();
+        METHODS.stream().map(method -> EtcdMessages.headers(port, method)).toList();
     return new Connection() {
       @Override
       public void send(ByteBuf request, boolean keepsBody, Consumer<Response> onResponse) {

@@ -1,13 +1,19 @@
 package io.quorate.bench.peers;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
+import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.HttpConnection;
 import io.quorate.loadgen.engine.client.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Clients that write continuously. Each stays with a server that accepts its writes, and moves to
@@ -21,8 +27,11 @@ public final class FailoverClients implements AutoCloseable {
   private static final int CLIENTS = 16;
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
 
-  /** Keeps rejected clients from taking the CPU time that an election needs. */
-  private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+  /**
+   * Keeps rejected clients from taking the CPU time that an election needs. The closed loop adds 20
+   * ms of its own.
+   */
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(30);
 
   /** With {@link #RESPONSE_TIMEOUT}, limits the probes in flight to about 120. */
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(5);
@@ -32,22 +41,29 @@ public final class FailoverClients implements AutoCloseable {
   private final Bench bench;
   private final KillableCluster servers;
 
+  /** A write of each key. The last key is that of the probes. */
+  private final List<byte[]> puts;
+
+  private final ClosedLoad load;
+
   /** What the latest call of {@link #confirmedAfter} waits for. */
   private volatile FirstConfirmation awaited = new FirstConfirmation(System.nanoTime());
-
-  private volatile boolean stopped;
 
   private FailoverClients(Bench bench, KillableCluster servers) {
     this.bench = bench;
     this.servers = servers;
+    puts = IntStream.rangeClosed(0, CLIENTS).mapToObj(servers::put).toList();
+    AtomicInteger firstServer = new AtomicInteger();
+    ClosedLoad.Clients clients =
+        new ClosedLoad.Clients(
+            "the cluster", CLIENTS, () -> new MovingConnection(firstServer.getAndIncrement()));
+    load =
+        new ClosedLoad(
+            bench, clients, number -> puts.get((int) (number % CLIENTS)), ClosedLoad.ENDLESS);
   }
 
   public static FailoverClients start(Bench bench, KillableCluster servers) {
-    FailoverClients clients = new FailoverClients(bench, servers);
-    for (int client = 0; client < CLIENTS; client++) {
-      clients.write(client, client, clients.connection(client));
-    }
-    return clients;
+    return new FailoverClients(bench, servers);
   }
 
   private HttpConnection connection(int server) {
@@ -55,42 +71,11 @@ public final class FailoverClients implements AutoCloseable {
     return bench.client().connection(urls.get(server % urls.size()), RESPONSE_TIMEOUT);
   }
 
-  /** Sends the next write once this one has completed. */
-  private void write(int client, int server, HttpConnection connection) {
-    if (stopped) {
-      connection.close();
-      return;
-    }
-    connection
-        .submit(servers.put(client))
-        .thenAcceptAsync(
-            response -> {
-              awaited.offer(response);
-              if (response.status() == Response.OK) {
-                write(client, server, connection);
-              } else {
-                connection.close();
-                retry(client, server + 1);
-              }
-            },
-            bench.client().loop());
-  }
-
-  private void retry(int client, int server) {
-    bench
-        .client()
-        .loop()
-        .schedule(
-            () -> write(client, server, connection(server)),
-            RETRY_PAUSE.toMillis(),
-            TimeUnit.MILLISECONDS);
-  }
-
   /** Sends one write on a connection of its own, to a key that no client uses. */
   private void probe(int server) {
     HttpConnection connection = connection(server);
     connection
-        .submit(servers.put(CLIENTS))
+        .submit(Unpooled.wrappedBuffer(puts.get(CLIENTS)))
         .thenAcceptAsync(
             response -> {
               awaited.offer(response);
@@ -120,6 +105,42 @@ public final class FailoverClients implements AutoCloseable {
 
   @Override
   public void close() {
-    stopped = true;
+    load.close();
+  }
+
+  /** Moves to the next server after each failure. Confined to the event loop. */
+  private final class MovingConnection implements Connection {
+    private int server;
+    private Connection current;
+
+    MovingConnection(int server) {
+      this.server = server;
+      current = connection(server);
+    }
+
+    @Override
+    public void send(ByteBuf request, boolean keepsBody, Consumer<Response> onResponse) {
+      current.send(request, keepsBody, response -> receive(response, onResponse));
+    }
+
+    private void receive(Response response, Consumer<Response> onResponse) {
+      awaited.offer(response);
+      if (response.status() == Response.OK) {
+        onResponse.accept(response);
+        return;
+      }
+      current.close();
+      server++;
+      current = connection(server);
+      bench
+          .client()
+          .loop()
+          .schedule(() -> onResponse.accept(response), RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void close() {
+      current.close();
+    }
   }
 }

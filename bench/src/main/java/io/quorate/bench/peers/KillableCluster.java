@@ -3,7 +3,6 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.engine.client.LoadRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,8 +14,8 @@ public interface KillableCluster extends AutoCloseable {
   /** The URLs of all servers, including stopped ones. */
   List<NodeUrl> urls();
 
-  /** A write of 64 bytes. Any server may reject it. */
-  LoadRequest put(int key);
+  /** An HTTP request that writes 64 bytes. Any server may reject it. */
+  byte[] put(int key);
 
   /** Which server leads; -1 while none does. */
   int leader() throws CommandException;

@@ -5,9 +5,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
-import io.quorate.loadgen.engine.client.LoadRequest;
 import io.quorate.loadgen.engine.cluster.NodeProcess;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -24,7 +21,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class KillableNodes implements KillableCluster {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
-  private static final byte[] VALUE = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
 
   private final Bench bench;
   private final List<NodeUrl> urls;
@@ -82,20 +78,15 @@ public final class KillableNodes implements KillableCluster {
 
   /** Names no {@code w}: a small one would lower the automatic minimum write quorum. */
   @Override
-  public LoadRequest put(int key) {
-    String head = "PUT /v1/kv/key-" + key + " HTTP/1.1\r\ncontent-length: 64\r\n";
-    return new LoadRequest(head, VALUE);
+  public byte[] put(int key) {
+    return HttpWire.request("PUT /v1/kv/key-" + key, "", SmallPuts.VALUE);
   }
 
   @Override
   public Histogram timePuts(int clients, Duration maxPause, Duration length)
       throws CommandException {
-    int port = awaitLeader(bench).port();
-    List<Protocol> protocols =
-        Stream.<Protocol>generate(() -> HttpWrites.puts(port, nodes.size() / 2, VALUE.length))
-            .limit(clients)
-            .toList();
-    return ThreadedClient.run(bench, "the leader", port, protocols, maxPause, length);
+    Wire wire = new HttpWire(awaitLeader(bench).port(), nodes.size() / 2);
+    return new SmallPuts(bench, "the leader", wire).latencies(clients, maxPause, length);
   }
 
   @Override

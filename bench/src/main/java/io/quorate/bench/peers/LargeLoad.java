@@ -1,21 +1,16 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.peers.ClosedLoad.Clients;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.quorate.loadgen.engine.client.HttpClient;
+import io.quorate.loadgen.engine.load.Quota;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.PrimitiveIterator;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
 
 /**
  * One client writes many random keys several times over, in batches. The first pass fills the
@@ -40,17 +35,15 @@ public final class LargeLoad {
   private static final int PROBE_BYTES = 100;
   private static final int QUORUM = 1;
   private static final Duration PROBE_PAUSE = Duration.ofMillis(2);
+  private static final Quota ONCE = Quota.ofWrites(1);
   private static final long KEY_SEED = 0x9e3779b97f4a7c15L;
 
   private LargeLoad() {}
 
-  /** The requests of a store. */
-  public interface Dialect {
-    /** Writes all these keys at once. */
-    String batch(Map<String, String> values, int quorum);
-
-    /** Reads a key; null if reads are not checked. */
-    @Nullable String read(String key);
+  /** Whether the third client runs. */
+  public enum Reads {
+    CHECKED,
+    NONE
   }
 
   /** The result of a load. */
@@ -62,32 +55,33 @@ public final class LargeLoad {
    * @param keys a multiple of {@link #BATCH_KEYS}
    * @throws CommandException when a write or a read fails
    */
-  public static Outcome run(Bench bench, ReplicatedStore store, Dialect dialect, long keys)
+  public static Outcome run(Bench bench, ReplicatedStore store, Reads reads, long keys)
       throws CommandException {
-    Supplier<Protocol> protocols = () -> store.writes().of(QUORUM, PROBE_BYTES);
-    ByteBuffer write = protocols.get().requests().get(0);
-    String read = dialect.read(Requests.keys().findFirst().orElseThrow());
-    try (ThreadedClient batches = new ThreadedClient(bench, store.name(), store.port());
-        ThreadedClient writer = new ThreadedClient(bench, store.name(), store.port());
-        ThreadedClient reader = new ThreadedClient(bench, store.name(), store.port())) {
-      send(batches, protocols.get(), write.duplicate()); // the key exists from here on
-      writer.start(protocols.get(), paced(write));
-      if (read != null) {
-        reader.start(protocols.get(), paced(encode(read)));
-      }
-      long startNanos = System.nanoTime();
-      long batchesPerPass = keys / BATCH_KEYS;
-      batches.start(protocols.get(), batches(dialect, 0, batchesPerPass, keys));
-      batches.await();
-      double fillSeconds = (System.nanoTime() - startNanos) / 1e9;
-      batches.start(
-          protocols.get(), batches(dialect, batchesPerPass, PASSES * batchesPerPass, keys));
-      batches.await();
-      double seconds = (System.nanoTime() - startNanos) / 1e9;
-      double longestWriteSeconds = writer.stop().getMaxValue() / 1e9;
-      reader.stop(); // throws if a read has failed
-      send(batches, protocols.get(), encode(dialect.batch(Map.of(LAST_KEY, LAST_VALUE), QUORUM)));
-      return new Outcome(fillSeconds, PASSES * keys / seconds, longestWriteSeconds);
+    HttpClient client = bench.client();
+    Wire wire = store.wire(QUORUM);
+    Clients loader = new Clients(store.name(), 1, () -> wire.connect(client));
+    Clients prober =
+        new Clients(
+            store.name(),
+            1,
+            () -> new PausingConnection(client.loop(), wire.connect(client), PROBE_PAUSE::toNanos));
+    byte[] write = wire.write(SmallPuts.key(0), "x".repeat(PROBE_BYTES));
+    byte[] read = wire.read(SmallPuts.key(0));
+    Quota reading = reads == Reads.CHECKED ? ClosedLoad.ENDLESS : Quota.ofWrites(0);
+    ClosedLoad.run(bench, loader, number -> write, ONCE); // the key exists from here on
+    try (ClosedLoad writer = new ClosedLoad(bench, prober, number -> write, ClosedLoad.ENDLESS);
+        ClosedLoad reader = new ClosedLoad(bench, prober, number -> read, reading)) {
+      long perPass = keys / BATCH_KEYS;
+      LongFunction<byte[]> first = number -> wire.batch(batch(number, keys));
+      LongFunction<byte[]> later = number -> first.apply(perPass + number);
+      double fillSeconds = ClosedLoad.run(bench, loader, first, Quota.ofWrites(perPass)).seconds();
+      double laterSeconds =
+          ClosedLoad.run(bench, loader, later, Quota.ofWrites((PASSES - 1) * perPass)).seconds();
+      double longestWriteSeconds = writer.finish().latencies().getMaxValue() / 1e9;
+      reader.finish(); // throws if a read has failed
+      ClosedLoad.run(bench, loader, number -> wire.batch(Map.of(LAST_KEY, LAST_VALUE)), ONCE);
+      double keysPerSecond = PASSES * keys / (fillSeconds + laterSeconds);
+      return new Outcome(fillSeconds, keysPerSecond, longestWriteSeconds);
     }
   }
 
@@ -101,32 +95,12 @@ public final class LargeLoad {
     return new Follower.Contents(keys + OTHER_KEYS, values);
   }
 
-  private static void send(ThreadedClient client, Protocol protocol, ByteBuffer request)
-      throws CommandException {
-    Iterator<ByteBuffer> once = List.of(request).iterator();
-    client.start(protocol, () -> once.hasNext() ? once.next() : null);
-    client.await();
-  }
-
-  /** The batches with numbers from {@code first} to just before {@code end}. */
-  private static ThreadedClient.Source batches(Dialect dialect, long first, long end, long keys) {
-    PrimitiveIterator.OfLong numbers = LongStream.range(first, end).iterator();
-    return () -> numbers.hasNext() ? batch(dialect, numbers.nextLong(), keys) : null;
-  }
-
-  private static ThreadedClient.Source paced(ByteBuffer request) {
-    return () -> {
-      LockSupport.parkNanos(PROBE_PAUSE.toNanos());
-      return request.duplicate();
-    };
-  }
-
-  private static ByteBuffer batch(Dialect dialect, long number, long keys) {
+  private static Map<String, String> batch(long number, long keys) {
     Map<String, String> values = new LinkedHashMap<>();
     for (long write = number * BATCH_KEYS; write < (number + 1) * BATCH_KEYS; write++) {
       values.put(key(write, keys), value(write, keys));
     }
-    return encode(dialect.batch(values, QUORUM));
+    return values;
   }
 
   /**
@@ -150,9 +124,5 @@ public final class LargeLoad {
     long bits = (number ^ (number >>> 30)) * 0xbf58476d1ce4e5b9L;
     bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
     return bits ^ (bits >>> 31);
-  }
-
-  private static ByteBuffer encode(String request) {
-    return ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -134,7 +134,7 @@ public final class ValkeyReplicas implements AutoCloseable {
   public ReplicatedStore store() {
     List<NodeProcess> primaryLast = new ArrayList<>(servers);
     Collections.rotate(primaryLast, -1);
-    return new ReplicatedStore(Tool.VALKEY.command(), port, primaryLast, ValkeySets::new);
+    return new ReplicatedStore(Tool.VALKEY.command(), port, primaryLast, ValkeyWire::new);
   }
 
   @Override

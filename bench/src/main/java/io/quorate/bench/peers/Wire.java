@@ -4,10 +4,7 @@ import io.quorate.loadgen.engine.client.Connection;
 import io.quorate.loadgen.engine.client.HttpClient;
 import java.util.Map;
 
-/**
- * The requests of a system with three servers, and the connections that send them. Two servers must
- * have each write.
- */
+/** The requests of one system, and the connections that send them. Keys and values are ASCII. */
 public interface Wire {
   /** The most that etcd accepts in one transaction. */
   int MAX_BATCH_KEYS = 128;

@@ -1,13 +1,11 @@
 package io.quorate.bench.queues;
 
-import io.quorate.bench.comparison.Repetition;
 import io.quorate.bench.comparison.ComparisonRunner;
+import io.quorate.bench.comparison.Repetition;
 import io.quorate.bench.comparison.RowSet;
 import io.quorate.bench.tools.Bench;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.engine.cluster.ScratchDirectory;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -24,7 +22,12 @@ public final class QueueRows implements RowSet {
   private final Set<Condition> conditions;
   private final double diskFsyncMillis;
 
-  public QueueRows(Bench bench, Checkout own, Checkout other, Set<Condition> conditions, double diskFsyncMillis) {
+  public QueueRows(
+      Bench bench,
+      Checkout own,
+      Checkout other,
+      Set<Condition> conditions,
+      double diskFsyncMillis) {
     this.bench = bench;
     this.own = own;
     this.other = other;

@@ -1,7 +1,7 @@
 package io.quorate.bench.queues;
 
-import io.quorate.bench.comparison.Readings;
 import io.quorate.bench.app.ApplicationProcess;
+import io.quorate.bench.comparison.Readings;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.peers.LimitedDisk;
 import io.quorate.bench.tools.Bench;

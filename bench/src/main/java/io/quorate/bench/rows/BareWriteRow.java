@@ -18,7 +18,6 @@ import java.util.Set;
  */
 public final class BareWriteRow implements Experiment {
   private static final int QUORUM = 1;
-  private static final int BYTES = 64;
 
   @Override
   public Set<Row> rows() {
@@ -29,8 +28,8 @@ public final class BareWriteRow implements Experiment {
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (BareReplicas replicas = BareReplicas.start(bench, Bench.FOLLOWERS);
         LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
-      WarmUp.Load ours = length -> ReplicatedStore.of(cluster).puts(bench, QUORUM, BYTES, length);
-      WarmUp.Load bare = length -> replicas.store().puts(bench, QUORUM, BYTES, length);
+      WarmUp.Load ours = ReplicatedStore.of(cluster).puts(bench, QUORUM)::perSecond;
+      WarmUp.Load bare = replicas.store().puts(bench, QUORUM)::perSecond;
       bench.printProgress("PUT: warming up");
       results.addWarmUp("PUT", "Quorate", WarmUp.run(ours));
       results.addWarmUp("PUT", "bare Netty", WarmUp.run(bare));

@@ -25,8 +25,6 @@ public final class ColdWritesRow implements Experiment {
   /** The default of six nodes. */
   private static final int QUORUM = 3;
 
-  private static final int BYTES = 64;
-
   @Override
   public Set<Row> rows() {
     return Set.of(Row.COLD_WRITES);
@@ -43,11 +41,11 @@ public final class ColdWritesRow implements Experiment {
       bench.printRound("writes of new nodes", round);
       try (ScratchDirectory data = bench.dataDirectory();
           LocalCluster cluster = bench.clusterOnDisk(Bench.FOLLOWERS, data.path(), "always")) {
-        ours.add(ReplicatedStore.of(cluster).puts(bench, QUORUM, BYTES, LENGTH));
+        ours.add(ReplicatedStore.of(cluster).puts(bench, QUORUM).perSecond(LENGTH));
       }
       try (ScratchDirectory data = bench.dataDirectory();
           ValkeyReplicas valkey = ValkeyReplicas.start(bench, Bench.FOLLOWERS, data.path())) {
-        other.add(valkey.store().puts(bench, QUORUM, BYTES, LENGTH));
+        other.add(valkey.store().puts(bench, QUORUM).perSecond(LENGTH));
       }
     }
     results.add(Result.ratio(Row.COLD_WRITES, ours, other, "writes/s"));

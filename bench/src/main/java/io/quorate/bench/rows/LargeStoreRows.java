@@ -2,14 +2,12 @@ package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.Follower;
 import io.quorate.bench.peers.FollowerRecovery;
-import io.quorate.bench.peers.HttpWrites;
 import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.LargeLoad;
 import io.quorate.bench.peers.QuorateFollower;
 import io.quorate.bench.peers.RealDisk;
 import io.quorate.bench.peers.ReplicatedStore;
 import io.quorate.bench.peers.ValkeyReplicas;
-import io.quorate.bench.peers.ValkeySets;
 import io.quorate.bench.results.Operands;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
@@ -102,7 +100,7 @@ public final class LargeStoreRows implements Experiment {
             bench.withHeap(HEAP).clusterOnDisk(FOLLOWERS, data.path(), "always")) {
       long epoch = bench.statusNumber(cluster.leader(), "epoch");
       ReplicatedStore store = ReplicatedStore.of(cluster);
-      load(bench, store, HttpWrites.dialect(store.port()), rounds);
+      load(bench, store, LargeLoad.Reads.CHECKED, rounds);
       long version = bench.statusNumber(cluster.leader(), "last_version");
       for (NodeUrl follower : cluster.followers()) {
         KeyLoader.awaitStatus(bench, follower, "applied_version", version);
@@ -120,15 +118,14 @@ public final class LargeStoreRows implements Experiment {
   private static void valkey(Bench bench, Set<Row> wanted, Rounds rounds) throws CommandException {
     try (ScratchDirectory data = bench.dataDirectory();
         ValkeyReplicas valkey = ValkeyReplicas.start(bench, FOLLOWERS, data.path())) {
-      load(bench, valkey.store(), ValkeySets.DIALECT, rounds);
+      load(bench, valkey.store(), LargeLoad.Reads.NONE, rounds);
       recover(bench, valkey.store(), valkey.followers(), wanted, rounds);
     }
   }
 
-  private static void load(
-      Bench bench, ReplicatedStore store, LargeLoad.Dialect dialect, Rounds rounds)
+  private static void load(Bench bench, ReplicatedStore store, LargeLoad.Reads reads, Rounds rounds)
       throws CommandException {
-    LargeLoad.Outcome outcome = LargeLoad.run(bench, store, dialect, bench.plan().largeStoreKeys());
+    LargeLoad.Outcome outcome = LargeLoad.run(bench, store, reads, bench.plan().largeStoreKeys());
     long leader = store.processes().get(store.processes().size() - 1).pid();
     rounds.of(Row.LARGE_MEMORY).add(ProcFile.residentMegabytesOfLargest(leader));
     rounds.of(Row.LARGE_WAIT).add(outcome.longestWriteSeconds());

@@ -2,8 +2,8 @@ package io.quorate.bench.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.bench.comparison.RowVerdict;
 import io.quorate.bench.comparison.Estimate;
+import io.quorate.bench.comparison.RowVerdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +36,7 @@ final class QueueJudgeTest {
     String regularDelays = "400 400 400 400 1400 ".repeat(20);
 
     assertThat(write(oneStall.strip(), "400 400")).isEqualTo(RowVerdict.UNCLEAR);
-    assertThat(write(regularDelays.strip(), "400 400"))
-        .isEqualTo(RowVerdict.SLOWER);
+    assertThat(write(regularDelays.strip(), "400 400")).isEqualTo(RowVerdict.SLOWER);
   }
 
   @ParameterizedTest(name = "{0}")

@@ -11,7 +11,7 @@ interface Pacer {
   /** Called when the request of a worker has completed. */
   void onIdle(Worker worker, boolean succeeded);
 
-  /** The connections are about to be closed, whether the run has ended or not. */
+  /** No further request may start, whether the run has ended or not. */
   void stopped();
 
   /** Completes, on the event loop, when the last request has completed. */

@@ -122,6 +122,17 @@ public final class Traffic implements AutoCloseable {
     return next.done();
   }
 
+  /** Starts no further request, so the current run ends with those in flight. Thread-safe. */
+  public void finish() {
+    client.loop().execute(this::stopPacing);
+  }
+
+  private void stopPacing() {
+    if (pace != null) {
+      pace.stopped();
+    }
+  }
+
   /** The recording of the current run. */
   PassRecording recording() {
     return recording;
@@ -213,9 +224,7 @@ public final class Traffic implements AutoCloseable {
   private void stop() {
     if (!stopped) {
       stopped = true;
-      if (pace != null) {
-        pace.stopped();
-      }
+      stopPacing();
       workers.forEach(Worker::close);
     }
   }

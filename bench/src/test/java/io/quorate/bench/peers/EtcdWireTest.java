@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -14,6 +15,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
@@ -23,59 +25,62 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LoopbackPort;
 import io.quorate.loadgen.engine.cluster.LocalCluster;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class EtcdGrpcClientTest {
+final class EtcdWireTest {
   private static final Duration SHORT = Duration.ofMillis(200);
 
   @TempDir private Path directory = Path.of("");
 
   @Test
   void messageIsThatOfThePublishedFormat() {
-    ByteBuf message = EtcdGrpcClient.message("key", "value");
-    assertThat(ByteBufUtil.hexDump(message))
-        .isEqualTo("000000000c" + "0a03" + hex("key") + "1205" + hex("value"));
+    ByteBuf message = EtcdMessages.message("key", new byte[] {1, 2});
+    assertThat(ByteBufUtil.hexDump(message)).isEqualTo("0000000009" + "0a036b6579" + "12020102");
   }
 
   @Test
   void lengthOfALargeValueIsAVarint() {
-    ByteBuf message = EtcdGrpcClient.message("key", new byte[100_000]);
+    ByteBuf message = EtcdMessages.message("key", new byte[100_000]);
     assertThat(ByteBufUtil.hexDump(message, 0, 14))
-        .isEqualTo("00000186a9" + "0a03" + hex("key") + "12a08d06");
+        .isEqualTo("00000186a9" + "0a036b6579" + "12a08d06");
     assertThat(message.readableBytes()).isEqualTo(100_014);
   }
 
   @Test
   void callsWithStatusZeroCount() throws Exception {
-    assertThat(load("0").getTotalCount()).isGreaterThanOrEqualTo(4);
+    assertThat(loadStub("0").getTotalCount()).isGreaterThanOrEqualTo(4);
   }
 
   @Test
   void refusedCallIsNoMeasurement() {
-    assertThatThrownBy(() -> load("14"))
+    assertThatThrownBy(() -> loadStub("14"))
         .isInstanceOf(CommandException.class)
-        .hasMessageContaining("grpc-status: 14");
+        .hasMessageContaining("etcd: gRPC status 14");
   }
 
   @Test
-  void missingServerIsAnError() throws Exception {
+  void missingServerIsAnError() {
     int port = LoopbackPort.next();
+    assertThatThrownBy(() -> load(port))
+        .isInstanceOf(CommandException.class)
+        .hasMessageStartingWith("etcd: ");
+  }
+
+  private Histogram load(int port) throws CommandException {
     try (TestBench bench = new TestBench(directory)) {
-      assertThatThrownBy(() -> EtcdGrpcClient.time(bench.bench(), port, 1, Duration.ZERO, SHORT))
-          .isInstanceOf(CommandException.class)
-          .hasMessageStartingWith("etcd: ");
+      return new SmallPuts(bench.bench(), "etcd", new EtcdWire(port))
+          .latencies(4, Duration.ZERO, SHORT);
     }
   }
 
   /** Loads a server that ends each call with this status. */
-  private Histogram load(String status) throws CommandException {
+  private Histogram loadStub(String status) throws CommandException {
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    try (TestBench bench = new TestBench(directory)) {
+    try {
       Channel server =
           new ServerBootstrap()
               .group(loop)
@@ -85,14 +90,10 @@ final class EtcdGrpcClientTest {
               .syncUninterruptibly()
               .channel();
       int port = ((InetSocketAddress) server.localAddress()).getPort();
-      return EtcdGrpcClient.time(bench.bench(), port, 4, Duration.ZERO, SHORT);
+      return load(port);
     } finally {
       loop.shutdownGracefully().awaitUninterruptibly(100);
     }
-  }
-
-  private static String hex(String text) {
-    return ByteBufUtil.hexDump(text.getBytes(StandardCharsets.US_ASCII));
   }
 
   private static final class Server extends ChannelInitializer<Channel> {
@@ -111,8 +112,13 @@ final class EtcdGrpcClientTest {
       @Override
       protected void channelRead0(ChannelHandlerContext context, Http2Frame frame) {
         if (frame instanceof Http2DataFrame data && data.isEndStream()) {
-          var fields = new DefaultHttp2Headers().status("200").add("grpc-status", status);
-          context.writeAndFlush(new DefaultHttp2HeadersFrame(fields, true).stream(data.stream()));
+          var head =
+              new DefaultHttp2Headers().status("200").add("content-type", "application/grpc");
+          ByteBuf emptyMessage = Unpooled.buffer().writeByte(0).writeInt(0);
+          var trailers = new DefaultHttp2Headers().add("grpc-status", status);
+          context.write(new DefaultHttp2HeadersFrame(head).stream(data.stream()));
+          context.write(new DefaultHttp2DataFrame(emptyMessage).stream(data.stream()));
+          context.writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true).stream(data.stream()));
         }
       }
     }
