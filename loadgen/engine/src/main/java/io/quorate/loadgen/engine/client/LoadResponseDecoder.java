@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * A node never sends a chunked body, nor one that ends with the connection. A peer that does is not
  * a node, and its connection is abandoned.
+ *
+ * <p>With gets on 32 connections, the event loop needs 29 % more CPU time (10 to 50) with Netty's
+ * decoder, and 13 % more (1 to 27) with the Java client's. Without sockets and with bodies kept,
+ * the client's takes half the time of this one. Measured on one node, two cores and Java 17.
  */
 final class LoadResponseDecoder extends ByteToMessageDecoder {
   private static final int MAX_HEAD_BYTES = 64 << 10;
