@@ -2,9 +2,12 @@ package io.quorate.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.it.Nodes;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.ProcessNode;
@@ -23,22 +26,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class EarlierReleasesIT {
 
   private static final String STEPS =
-      "upgrade all nodes to 1.6 first and then to 2.0, or stop all nodes and start this release"
-          + " on the same directories";
+      "upgrade all nodes to 2.0 first, or stop all nodes and start this release on the same"
+          + " directories";
 
-  /** The newest release that has another message format than this one. */
-  private static final Release REFUSED = Release.V1_2;
+  /** The newest release that cannot read the messages of this one. */
+  private static final Release WITH_OTHER_FORMAT = Release.V1_2;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
   void earlierLeaderIsRefusedAndItsClusterIsUpgradedByWayOfTheLastRelease() {
-    everyRefusedReleaseIsUpgradedByWayOfTheLastOne(REFUSED);
+    everyRefusedReleaseIsUpgradedByWayOfTheLastOne(Release.V1_6);
   }
 
   @ParameterizedTest
   @Tag("soak")
-  @EnumSource(names = {"V0_1", "V0_2", "V1_0", "V1_1"})
+  @EnumSource(names = {"V0_2", "V1_0", "V1_1", "V1_2", "V1_3", "V1_4", "V1_5"})
   void everyRefusedReleaseIsUpgradedByWayOfTheLastOne(Release earlier) {
     Cluster cluster = startWithAValue(earlier);
     ProcessNode hasty = (ProcessNode) cluster.follower(1);
@@ -47,17 +50,42 @@ final class EarlierReleasesIT {
     assertThat(hasty.client().readiness().status()).isEqualTo(503);
 
     restart(List.of(hasty), Release.V1_6);
-    for (Release next : List.of(Release.V1_6, Releases.LAST, Release.THIS)) {
+    if (earlier != Release.V1_6) {
+      cluster = Releases.changeAll(cluster, Release.V1_6);
+    }
+    for (Release next : List.of(Releases.LAST, Release.THIS)) {
       cluster = Releases.changeAll(cluster, next);
     }
     assertHasTheValue(cluster);
   }
 
+  /** A node of 1.6 can follow, because its replies are like those of this release. */
   @Test
-  void earlierNodeCanNeitherJoinNorFollow() {
+  void earlierFollowerGetsNoVoteFromAnUpgradedNode() {
+    Cluster cluster =
+        Releases.start(nodes, Release.THIS, Release.THIS, ClusterPlan.withDisks(2));
+    NodeHandle earlier = cluster.follower(1);
+    ProcessNode upgraded = (ProcessNode) cluster.follower(2);
+    Releases.change(cluster, earlier, Release.V1_6);
+    assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
+    JsonNode vote = upgraded.client().status().required("granted_epoch");
+    cluster.leader().kill();
+
+    assertThat(earlier.client().promote("timeout=3s").status()).isNotEqualTo(200);
+    assertThat(upgraded.printedSinceStart()).contains(STEPS);
+    assertThat(upgraded.client().status().required("granted_epoch")).isEqualTo(vote);
+    assertThat(Leadership.isLeader(earlier)).isFalse();
+
+    // The same two nodes suffice for an election if the upgraded one is the candidate.
+    Eventually.asserted(() -> assertThat(upgraded.client().promote("").status()).isEqualTo(200));
+    assertThat(upgraded.client().value("key", "")).contains("value");
+  }
+
+  @Test
+  void nodeWithAnotherFormatCanNeitherJoinNorFollow() {
     Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
     NodeHandle joining =
-        Releases.node(nodes, "joining", REFUSED, Releases.PLAN.variablesOfFollower());
+        Releases.node(nodes, "joining", WITH_OTHER_FORMAT, Releases.PLAN.variablesOfFollower());
     Response added = cluster.leader().client().changeMembers("add=" + joining.url());
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains(STEPS);
@@ -65,7 +93,7 @@ final class EarlierReleasesIT {
     ProcessNode follower = (ProcessNode) cluster.follower(1);
     follower.kill();
     follower.wipe();
-    follower.runFrom(REFUSED.jar());
+    follower.runFrom(WITH_OTHER_FORMAT.jar());
     follower.start();
     Eventually.asserted(
         () ->
@@ -75,7 +103,7 @@ final class EarlierReleasesIT {
 
   @Test
   void stoppedClusterStartsWithThisRelease() {
-    stoppedClusterOfEveryReleaseStartsWithThisOne(REFUSED);
+    stoppedClusterOfEveryReleaseStartsWithThisOne(Release.V1_6);
   }
 
   @ParameterizedTest
@@ -85,14 +113,6 @@ final class EarlierReleasesIT {
     Cluster cluster = startWithAValue(earlier);
     restart(cluster.nodes(), Release.THIS);
     assertHasTheValue(cluster.awaitSettled());
-  }
-
-  /** No node refuses them, because they have the message format of this release. */
-  @ParameterizedTest
-  @Tag("soak")
-  @EnumSource(names = {"V1_3", "V1_4", "V1_5", "V1_6"})
-  void releaseWithTheSameMessagesLosesNoData(Release earlier) {
-    assertHasTheValue(Releases.changeAll(startWithAValue(earlier), Release.THIS));
   }
 
   private Cluster startWithAValue(Release release) {

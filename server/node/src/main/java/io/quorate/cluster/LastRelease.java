@@ -8,12 +8,6 @@ import java.util.List;
  */
 public final class LastRelease {
 
-  /** A node opens each link, and probes each joining node, in a message format from this one on. */
-  public static final int OLDEST_REQUEST_FORMAT = 6;
-
-  /** Without these flags in its leader's heartbeats, a node switches features off. */
-  public static final int HEARTBEAT_FLAGS = 4 | 8 | 16;
-
   /** Unless these fields of the status are true, a client falls back to slower requests. */
   public static final List<String> STATUS_FLAGS = List.of("transactions", "write_lists");
 

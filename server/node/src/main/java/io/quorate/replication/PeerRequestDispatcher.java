@@ -114,9 +114,7 @@ final class PeerRequestDispatcher {
       }
       if (cluster == null) {
         problems.report(
-            "a peer that contacted this node sends no cluster header: check the proxy in between;"
-                + " if the peer is of release 0.1, "
-                + Formats.UPGRADE_STEPS,
+            "a peer that contacted this node sends no cluster header: check the proxy in between",
             now);
         return empty(400);
       }

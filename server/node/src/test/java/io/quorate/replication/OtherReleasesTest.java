@@ -89,7 +89,11 @@ final class OtherReleasesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6-11, upgrade all nodes to 1.6 first", "13-14, formats 13-14"})
+  @CsvSource({
+    "6-11, upgrade all nodes to 2.0 first",
+    "6-12, upgrade all nodes to 2.0 first",
+    "13-14, formats 13-14"
+  })
   void nodeRefusesAnotherReleaseWithItsOwnFormats(String formats, String advice) {
     LoopbackNode follower = node("f").follow();
     ReplicationResponse response = sendHeartbeat(follower, formats, heartbeat());
@@ -105,7 +109,7 @@ final class OtherReleasesTest {
     ReplicationResponse response =
         join(services.onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat()));
     assertThat(response.status()).isEqualTo(400);
-    awaitProblem(follower, "upgrade all nodes to 1.6 first");
+    awaitProblem(follower, "check the proxy");
   }
 
   private static void awaitProblem(LoopbackNode node, String text) {
@@ -128,12 +132,5 @@ final class OtherReleasesTest {
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
     ReplicationResponse response = sendHeartbeat(follower, null, text);
     assertThat(response.status()).isEqualTo(400);
-  }
-
-  @Test
-  void linkThatTheLastReleaseOpensInFormat6ContinuesInTheCurrentFormat() {
-    ReplicationResponse response =
-        sendHeartbeat(node("f").follow(), "6-12", heartbeat().setByte(0, 6));
-    assertThat(response.body().getByte(0)).isEqualTo((byte) Formats.CURRENT);
   }
 }

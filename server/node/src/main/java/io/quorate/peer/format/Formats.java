@@ -6,22 +6,18 @@ import static io.quorate.peer.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
-import io.quorate.cluster.LastRelease;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A range of formats of the messages between nodes. This release writes only {@value #CURRENT}. A
- * sender lists its formats in a header of every request but an append, such as {@code
- * quorate-formats: 6-12}. A receiver that has none of them responds with 415 and its own formats,
- * the same way in every release:
+ * A range of formats of the messages between nodes. This release reads and writes only {@value
+ * #CURRENT}. A sender lists its formats in a header of every request but an append, such as {@code
+ * quorate-formats: 12-12}. A receiver that refuses them responds with 415 and its own formats, the
+ * same way in every release:
  *
  * <pre>
  *  formats   u8 0 | u8 oldest | u8 newest
  * </pre>
- *
- * <p>Release 1.6 opens each link, and probes each joining node, in a format from 6 on. It continues
- * in the format of the reply. So requests are read in those formats, too.
  */
 public record Formats(int oldest, int newest) {
 
@@ -33,8 +29,8 @@ public record Formats(int oldest, int newest) {
 
   /** What to do about a node whose release is too old. */
   public static final String UPGRADE_STEPS =
-      "upgrade all nodes to 1.6 first and then to 2.0, or stop all nodes and start this release"
-          + " on the same directories";
+      "upgrade all nodes to 2.0 first, or stop all nodes and start this release on the same"
+          + " directories";
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
@@ -51,10 +47,9 @@ public record Formats(int oldest, int newest) {
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,3})-([0-9]{1,3})");
 
   /** Reads the byte that every message begins with, and rejects a format that is unknown. */
-  static int readFormat(ByteBuf in) {
+  static void readFormat(ByteBuf in) {
     int format = need(in, 1).readUnsignedByte();
-    check(format >= LastRelease.OLDEST_REQUEST_FORMAT && format <= CURRENT, "format", format);
-    return format;
+    check(format == CURRENT, "format", format);
   }
 
   /** Reads what {@link #toString} writes. */
@@ -78,9 +73,13 @@ public record Formats(int oldest, int newest) {
     return formats;
   }
 
-  /** Whether a node with these formats can replicate with this one. */
+  /**
+   * Whether a node with these formats can replicate with this one. A node that also offers older
+   * formats is of a release before 2.0. It must not lead: once deposed, it would serve the reads
+   * that followers pass to it from its own, stale data.
+   */
   public boolean isCompatible() {
-    return oldest <= CURRENT && CURRENT <= newest;
+    return oldest == CURRENT && CURRENT <= newest;
   }
 
   @Override
@@ -90,8 +89,8 @@ public record Formats(int oldest, int newest) {
 
   /** Why a node with these formats is refused, worded to follow its name. */
   public String incompatibility() {
-    return newest < CURRENT
-        ? "is of a release before 1.6: " + UPGRADE_STEPS
+    return oldest < CURRENT
+        ? "is of a release before 2.0: " + UPGRADE_STEPS
         : "is of a later release, with the message formats " + this + ": upgrade this node first";
   }
 }

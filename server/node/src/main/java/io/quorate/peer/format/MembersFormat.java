@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster's membership in messages between nodes, since format 8. A node is an index among the
+ * A cluster's membership in messages between nodes. A node is an index among the
  * URLs; the largest value of the field means none.
  *
  * <pre>

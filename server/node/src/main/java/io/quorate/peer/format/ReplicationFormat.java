@@ -5,7 +5,6 @@ import static io.quorate.peer.format.Bytes.checkEnd;
 import static io.quorate.peer.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
@@ -35,13 +34,11 @@ import java.util.List;
  * The bodies of {@code POST /v1/replication/...} and of their responses, built from the pieces of
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
- * too long. The requests with which release 1.6 opens a link may have an older format, which lacks
- * their last parts. The path of a heartbeat is {@code hello}, and that of a vote request is {@value
- * #VOTE}.
+ * too long. The path of a heartbeat is {@code hello}, and that of a vote request is {@value #VOTE}.
  *
  * <pre>
  *  heartbeat u8 format | leadership | process | i64 base
- *            | u8 flags (1 elected, 2 unclean, 4, 8 and 16 always set)
+ *            | u8 flags (1 elected, 2 unclean; 4, 8 and 16 are ignored, because 2.0 sets them)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
  *            | i32 min quorum | i64 read lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
@@ -54,10 +51,10 @@ import java.util.List;
  *  pulled    the response to a pull: the same, or nothing if the node does not send its data
  *
  *  vote      u8 format | leadership of the candidate | leadership released | u8 force
- *            | i32 min quorum | i64 read lease ns | since format 8: i64 epoch of the voter configuration
+ *            | i32 min quorum | i64 read lease ns | i64 epoch of the voter configuration
  *
  *  pull      u8 format | leadership of the candidate | process | i64 attempt | i32 number
- *            | i64 since | since format 11: u8 takes writes
+ *            | i64 since | u8 takes writes
  *
  *  invite    u8 format | leadership that ends
  *
@@ -81,9 +78,6 @@ public final class ReplicationFormat {
   public static final String PULL = "pull";
   public static final String INVITE = "invite";
   public static final String PING = "ping";
-
-  private static final int FIRST_WITH_MEMBERS_EPOCH = 8;
-  private static final int FIRST_WITH_PULLS_OF_WRITES = 11;
 
   private ReplicationFormat() {}
 
@@ -111,7 +105,7 @@ public final class ReplicationFormat {
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
     out.writeLong(heartbeat.mandate().startVersion());
-    out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()) | LastRelease.HEARTBEAT_FLAGS);
+    out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()));
     out.writeLong(heartbeat.progress().lastVersion())
         .writeLong(heartbeat.progress().confirmedVersion());
     out.writeLong(heartbeat.floors().tombstoneFloor()).writeLong(heartbeat.floors().receiptFloor());
@@ -304,14 +298,13 @@ public final class ReplicationFormat {
   }
 
   public static VoteRequest readVoteRequest(ByteBuf in) {
-    int format = Formats.readFormat(in);
-    Leadership candidate = Bytes.readLeadership(in);
+    Leadership candidate = Bytes.readLeadership(body(in));
     Leadership released = Bytes.readLeadership(in);
-    need(in, 13);
+    need(in, 21);
     boolean force = in.readByte() != 0;
     int minWriteQuorum = in.readInt();
     long readLeaseNanos = in.readLong();
-    long membersEpoch = format >= FIRST_WITH_MEMBERS_EPOCH ? need(in, 8).readLong() : 0;
+    long membersEpoch = in.readLong();
     checkEnd(in);
     return new VoteRequest(
         candidate, released, force, minWriteQuorum, readLeaseNanos, membersEpoch);
@@ -326,10 +319,9 @@ public final class ReplicationFormat {
   }
 
   public static Pull readPull(ByteBuf in) {
-    int format = Formats.readFormat(in);
-    Leadership leadership = Bytes.readLeadership(in);
+    Leadership leadership = Bytes.readLeadership(body(in));
     ProcessIdentity process = Bytes.readProcess(in);
-    need(in, 20);
+    need(in, 21);
     Pull pull =
         new Pull(
             leadership,
@@ -337,7 +329,7 @@ public final class ReplicationFormat {
             in.readLong(),
             in.readInt(),
             Bytes.readNumber(in, "base version"),
-            format >= FIRST_WITH_PULLS_OF_WRITES && need(in, 1).readBoolean());
+            in.readBoolean());
     checkEnd(in);
     return pull;
   }

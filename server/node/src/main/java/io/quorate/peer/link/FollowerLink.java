@@ -436,8 +436,7 @@ public final class FollowerLink {
         String reason =
             switch (status) {
               case 413 -> "its heap is too small for the next value";
-              case 400 ->
-                  "it cannot read the request; if it is of release 0.1, " + Formats.UPGRADE_STEPS;
+              case 400 -> "it cannot read the request";
               case 401 -> "it rejects this node's credentials: check TLS_CA and CLUSTER_TOKEN";
               case 426 -> "it accepts only TLS, and this node has no TLS_CERT";
               default -> "responded with " + status + " and no valid reply";

@@ -17,7 +17,6 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.message.Acknowledgement;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.PlainReply;
-import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.peer.format.ReplyFormat.SentReply;
@@ -84,9 +83,9 @@ final class FormatsTest {
     return out;
   }
 
-  /** The same messages in format 6, with which release 1.6 opens a link. */
+  /** The same messages as released, without the unused flags of a heartbeat. */
   private static Map<String, String> released() throws IOException {
-    try (InputStream file = FormatsTest.class.getResourceAsStream("messages-of-format-6.txt")) {
+    try (InputStream file = FormatsTest.class.getResourceAsStream("messages-of-format-12.txt")) {
       byte[] bytes = Objects.requireNonNull(file).readAllBytes();
       Map<String, String> messages = new LinkedHashMap<>();
       new String(bytes, StandardCharsets.US_ASCII)
@@ -103,34 +102,22 @@ final class FormatsTest {
   }
 
   @Test
-  void messagesOnlyAddToThoseOfFormat6() throws IOException {
-    Map<String, String> messages = messages();
-    released()
-        .forEach(
-            (kind, bytes) -> {
-              byte[] expected = ByteBufUtil.decodeHexDump(bytes);
-              expected[0] = Formats.CURRENT;
-              if (kind.equals("hello")) {
-                expected[HEARTBEAT_FLAGS] |= (byte) (4 | 8 | 16); // release 1.6 needs them
-              }
-              assertThat(messages.get(kind)).startsWith(ByteBufUtil.hexDump(expected));
-            });
-    assertThat(messages).hasSameSizeAs(released());
+  void messagesAreWrittenAsReleased() throws IOException {
+    assertThat(messages()).isEqualTo(released());
   }
 
   @Test
-  void requestsOfFormat6AreRead() throws IOException {
-    assertThat(ReplicationFormat.readHeartbeat(released("hello"))).isEqualTo(HEARTBEAT);
-    assertThat(ReplicationFormat.readAppend(released("append")).mutations())
-        .hasSameSizeAs(MUTATIONS);
-    assertThat(ReplicationFormat.readSnapshot(released("snapshot")).head()).isEqualTo(HEAD);
-    assertThat(ReplicationFormat.readVoteRequest(released("grant")))
-        .usingRecursiveComparison()
-        .ignoringFields("membersEpoch")
-        .isEqualTo(VOTE_REQUEST);
-    assertThat(ReplicationFormat.readPull(released("pull")))
-        .isEqualTo(new Pull(LEADERSHIP, PROCESS, 5, 6, 38, false));
-    assertThat(ReplicationFormat.readInvite(released("invite"))).isEqualTo(LEADERSHIP);
+  void flagsThatTheLastReleaseSetsInEachHeartbeatAreIgnored() throws IOException {
+    ByteBuf heartbeat = released("hello");
+    heartbeat.setByte(HEARTBEAT_FLAGS, heartbeat.getByte(HEARTBEAT_FLAGS) | 4 | 8 | 16);
+    assertThat(ReplicationFormat.readHeartbeat(heartbeat)).isEqualTo(HEARTBEAT);
+  }
+
+  @Test
+  void messageInAnOlderFormatIsRefused() throws IOException {
+    ByteBuf heartbeat = released("hello").setByte(0, Formats.CURRENT - 1);
+    assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(heartbeat))
+        .hasMessageContaining("format is 11");
   }
 
   @Test
@@ -154,8 +141,8 @@ final class FormatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6-11,false", "6-12,true", "12-12,true", "12-13,true", "13-14,false"})
-  void nodeIsCompatibleIfItHasTheCurrentFormat(String formats, boolean compatible) {
+  @CsvSource({"6-11,false", "6-12,false", "12-12,true", "12-13,true", "13-14,false"})
+  void nodeIsCompatibleIfItsOldestFormatIsTheCurrentOne(String formats, boolean compatible) {
     assertThat(Formats.parse(formats).isCompatible()).isEqualTo(compatible);
   }
 
