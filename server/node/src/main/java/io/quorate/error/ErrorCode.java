@@ -190,12 +190,6 @@ public enum ErrorCode {
       Retry.NO,
       "The state of the cluster does not allow this [administrative change](administration.md)",
       "Remove the cause that `detail` names"),
-  FEATURE_UNAVAILABLE(
-      409,
-      Applied.NO,
-      Retry.NO,
-      "The leader runs release 1.6, and a member has never responded to that leader",
-      "Start all nodes, or finish the [upgrade](../operate/upgrade.md)"),
   INTERNAL_ERROR(
       500,
       Applied.MAYBE,

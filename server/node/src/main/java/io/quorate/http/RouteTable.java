@@ -30,7 +30,6 @@ import io.quorate.http.keys.list.FollowerKeyList;
 import io.quorate.http.keys.list.LeaderKeyList;
 import io.quorate.http.keys.read.FollowerRead;
 import io.quorate.http.keys.read.LeaderRead;
-import io.quorate.http.keys.read.ReadAtLeader;
 import io.quorate.http.keys.write.LeaderWrite;
 import io.quorate.http.keys.write.WriteReports;
 import io.quorate.http.metrics.MetricsAction;
@@ -172,25 +171,18 @@ final class RouteTable {
     }
     int maxBodyBytes = options.bodies().maxValueBytes();
     MemoryAccount bodies = forwarding == null ? null : budgets.clientBodies();
-    Action readAtLeader = new ReadAtLeader(toLeader);
-    UnaryOperator<Action> unlessRemoved =
-        read ->
-            forwarding != null && forwarding.always()
-                ? new ForwardIfRemoved(follower, read, readAtLeader)
-                : read;
+    Action read = new FollowerRead(follower, toLeader);
+    Action list = new FollowerKeyList(follower, toLeader);
+    if (reconfiguring) {
+      read = toLeader;
+      list = toLeader;
+    } else if (forwarding != null && forwarding.always()) {
+      read = new ForwardIfRemoved(follower, read, toLeader);
+      list = new ForwardIfRemoved(follower, list, toLeader);
+    }
     return commonRoutes(follower, options, credentials, budgets, alwaysForward)
-        .get(
-            Paths.KEYS,
-            Permission.READ_KEY,
-            reconfiguring
-                ? readAtLeader
-                : unlessRemoved.apply(new FollowerRead(follower, readAtLeader)))
-        .get(
-            Paths.KEY_LIST,
-            Permission.READ_KEYS,
-            reconfiguring
-                ? readAtLeader
-                : unlessRemoved.apply(new FollowerKeyList(follower, readAtLeader)))
+        .get(Paths.KEYS, Permission.READ_KEY, read)
+        .get(Paths.KEY_LIST, Permission.READ_KEYS, list)
         .withBody(HttpMethod.PUT, Paths.KEYS, Permission.WRITE_KEY, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, toLeader)
         .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, toLeader)

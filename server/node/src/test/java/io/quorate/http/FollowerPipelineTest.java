@@ -28,15 +28,15 @@ final class FollowerPipelineTest {
 
   @ParameterizedTest
   @CsvSource({
-    "GET, /v1/kv/k, /v1/kv/k?consistency=confirmed",
-    "HEAD, /v1/kv/k?timeout=1s, /v1/kv/k?timeout=1s&consistency=confirmed",
-    "GET, /v1/kv, /v1/kv?consistency=confirmed",
-    "HEAD, /v1/kv?prefix=k, /v1/kv?prefix=k&consistency=confirmed",
-    "GET, /v1/kv?count=true, /v1/kv?count=true&consistency=confirmed"
+    "GET, /v1/kv/k",
+    "HEAD, /v1/kv/k?timeout=1s",
+    "GET, /v1/kv",
+    "HEAD, /v1/kv?prefix=k",
+    "GET, /v1/kv?count=true"
   })
-  void readThatNamesNoConsistencyNeedsTheLeader(String method, String target, String atLeader) {
+  void readThatNamesNoConsistencyNeedsTheLeader(String method, String target) {
     assertThat(wire.call(method, target).header("Location"))
-        .isEqualTo("http://leader:8080" + atLeader);
+        .isEqualTo("http://leader:8080" + target);
     follower.node.leaderSearch.found = Optional.empty();
     assertThat(wire.call(method, target).status()).isEqualTo(503);
   }

@@ -60,7 +60,7 @@ final class ZonesTest {
   @Test
   void everyKindOfWriteWaitsForTheOtherZone() throws Exception {
     assertThat(send("PUT", "/v1/kv/k?w=0&zones=2", "v")).startsWith("200").contains("'required':1");
-    assertThat(send("PUT", "/v1/kv/k?w=zoned:all&zones=2", "v"))
+    assertThat(send("PUT", "/v1/kv/k?w=all&zones=2", "v"))
         .startsWith("200")
         .contains("'required':2");
     String delay =

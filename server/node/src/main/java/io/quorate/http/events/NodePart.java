@@ -3,7 +3,6 @@ package io.quorate.http.events;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.MalformedReportException;
-import io.quorate.cluster.LastRelease;
 import io.quorate.events.NodeHistory;
 import io.quorate.http.gather.MemberReport;
 import java.io.IOException;
@@ -80,7 +79,6 @@ record NodePart(MemberReport report, @Nullable NodeHistory history, @Nullable Au
     report.write(json);
     if (history != null) {
       json.writeNumberField("started_ms", history.startedMillis());
-      json.writeBooleanField(LastRelease.EVENTS_FLAG, true);
     }
     if (audit != null) {
       json.writeBooleanField("audited", audit.covers());

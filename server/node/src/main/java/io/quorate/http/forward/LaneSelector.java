@@ -55,7 +55,7 @@ final class LaneSelector {
     QuorumRange range = QuorumRange.of(nodes - 1, 0);
     ValidationErrors errors = new ValidationErrors();
     int quorum =
-        Parameters.quorum(Parameters.quorumText(query, errors), range, defaultQuorum, errors);
+        Parameters.quorum(query.parameter(QueryParameter.W, errors), range, defaultQuorum, errors);
     int impliedZones = quorum == 0 ? 1 : defaultZones;
     int zones = namesZones ? Parameters.zones(query, nodes, errors) : impliedZones;
     if (errors.any()) {

@@ -2,7 +2,6 @@ package io.quorate.http.status;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
-import io.quorate.cluster.LastRelease;
 import io.quorate.command.Resources;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.view.FaultTolerance;
@@ -106,9 +105,9 @@ public final class StatusJson {
   private static void leadership(JsonGenerator json, ElectionStatus state) throws IOException {
     json.writeStringField("cluster_id", state.clusterId());
     json.writeBooleanField("sequenced_writes", state.sequencedWrites());
-    for (String flag : LastRelease.STATUS_FLAGS) {
-      json.writeBooleanField(flag, true);
-    }
+    // Without these two, the Java client of 2.0 sends neither adds nor lists of writes.
+    json.writeBooleanField("transactions", true);
+    json.writeBooleanField("write_lists", true);
     json.writeBooleanField("unclean", state.unclean());
     json.writeNumberField("granted_epoch", state.votedEpoch());
     json.writeNumberField("min_write_quorum", state.quorums().minimum());

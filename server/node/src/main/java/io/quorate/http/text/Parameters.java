@@ -1,6 +1,5 @@
 package io.quorate.http.text;
 
-import io.quorate.cluster.LastRelease;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
@@ -30,13 +29,7 @@ public final class Parameters {
     LOCAL
   }
 
-  /** The value of {@code w} without its prefix; empty for the default quorum. */
-  public static String quorumText(Query query, ValidationErrors errors) {
-    String text = query.parameter(QueryParameter.W, errors);
-    return query.has(QueryParameter.ZONES) ? LastRelease.Prefix.ZONED.removeFrom(text) : text;
-  }
-
-  /** How many followers must acknowledge a write with this {@link #quorumText}. */
+  /** How many followers must acknowledge a write with this {@code w}; empty for the default. */
   public static int quorum(
       String quorum, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
     long number =
@@ -116,11 +109,7 @@ public final class Parameters {
   /** {@code ttl}, as {@link Change#ttlMillis}; 0 if omitted. */
   public static long ttlMillis(Query query, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.TTL, errors);
-    if (text.isEmpty()) {
-      return 0;
-    }
-    boolean hasGrace = query.has(QueryParameter.GRACE);
-    return ttlMillis(hasGrace ? LastRelease.Prefix.GRACED.removeFrom(text) : text, errors);
+    return text.isEmpty() ? 0 : ttlMillis(text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */

@@ -112,7 +112,7 @@ public final class SpareController {
             "",
             (status, body) -> {
               String found = StatusView.read(body).clusterId();
-              // The 401 of release 1.6 names no cluster, and an upgrade on Swarm needs the spare.
+              // The 401 of a node without a cluster ID names no cluster.
               if (found.isEmpty()
                   ? status.equals(HttpResponseStatus.UNAUTHORIZED)
                   : found.equals(clusterId)) {

@@ -20,7 +20,7 @@ final class LaneSelectorTest {
   @CsvSource({
     "timeout=1h, DEFAULT_QUORUM, 0, 0",
     "w=auto, DEFAULT_QUORUM, 0, 0",
-    "w=zoned:2&zones=2, DEFAULT_QUORUM, 0, 0",
+    "w=2&zones=2, DEFAULT_QUORUM, 0, 0",
     "w=0, LOW_QUORUM, 0, 1",
     "w=0&zones=2, LOW_QUORUM, 0, 2",
     "w=1, LOW_QUORUM, 1, 2",

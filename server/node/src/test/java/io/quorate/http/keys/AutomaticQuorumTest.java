@@ -34,7 +34,7 @@ final class AutomaticQuorumTest {
       textBlock =
           """
           PUT    | /v1/kv/k?w=               | v
-          PUT    | /v1/kv/k?zones=1&w=zoned: | v
+          PUT    | /v1/kv/k?zones=1&w=       | v
           PATCH  | /v1/kv/k?ttl=1m&w=        | ''
           DELETE | /v1/kv/k?w=               | ''
           DELETE | /v1/kv?prefix=k&w=        | ''

@@ -30,10 +30,9 @@ final class GraceTest {
     return wire.callWithBody("POST", "/v1/batch", "[" + item.replace('\'', '"') + "]");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"1m", "graced:1m", "graced%3A1m"})
-  void graceIsShownBesideTheExpiry(String ttl) {
-    ReceivedResponse written = wire.put("/v1/kv/k?ttl=" + ttl + "&grace=10s", "v");
+  @Test
+  void graceIsShownBesideTheExpiry() {
+    ReceivedResponse written = wire.put("/v1/kv/k?ttl=1m&grace=10s", "v");
     assertThat(ok(written)).contains("expires_at_ms", TEN_SECONDS);
     assertThat(read()).contains("expires_at_ms", TEN_SECONDS);
     assertThat(ok(wire.call("GET", "/v1/kv?prefix=&values=true"))).contains(TEN_SECONDS);
@@ -85,12 +84,10 @@ final class GraceTest {
           PUT    | grace=1s                   | add a ttl
           PUT    | ttl=keep&grace=1s          | also keeps the grace period
           PUT    | lease=l&grace=1s           | give grace to the lease
-          PUT    | lease=l&ttl=lease&grace=1s | give grace to the lease
           PUT    | ttl=1m&grace=0s            | grace=0s: grace takes none, or a number
           PUT    | ttl=1m&grace=10            | grace=10: grace takes none, or a number
           PUT    | ttl=1m&grace=36501d        | up to 36500d
           PUT    | ttl=1m&grace=              | grace is empty
-          PUT    | ttl=graced:1m              | ttl=graced:1m: ttl takes
           PATCH  | grace=1s                   | takes a ttl
           DELETE | grace=1s                   | a delete takes no grace
           """)
@@ -123,7 +120,7 @@ final class GraceTest {
   void retryMustHaveTheSameGrace() {
     String key = "Idempotency-Key: once";
     ok(wire.callWithBody("PUT", "/v1/kv/k?ttl=1m&grace=10s", "v", key));
-    assertThat(ok(wire.callWithBody("PUT", "/v1/kv/k?ttl=graced:1m&grace=10s", "v", key)))
+    assertThat(ok(wire.callWithBody("PUT", "/v1/kv/k?ttl=60s&grace=10s", "v", key)))
         .contains("\"version\":1", TEN_SECONDS);
     wire.callWithBody("PUT", "/v1/kv/k?ttl=1m&grace=9s", "v", key).assertNotApplied(422);
     wire.callWithBody("PUT", "/v1/kv/k?ttl=1m", "v", key).assertNotApplied(422);

@@ -21,9 +21,9 @@ final class KeysTest {
 
   @Test
   void oneZoneDoesNotMakeAWriteWithoutQuorumWaitForTheDisk() {
-    for (String quorum : new String[] {"0", "1", "zoned:0", "zoned:"}) {
+    for (String quorum : new String[] {"0", "1"}) {
       wire.put("/v1/kv/k?zones=1&w=" + quorum, "v");
-      assertThat(leader.lastWriteSkippedLog).as(quorum).isEqualTo(quorum.endsWith("0"));
+      assertThat(leader.lastWriteSkippedLog).as(quorum).isEqualTo(quorum.equals("0"));
     }
   }
 

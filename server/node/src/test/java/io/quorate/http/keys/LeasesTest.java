@@ -74,7 +74,7 @@ final class LeasesTest {
 
   @Test
   void readsAndListingsShowTheLease() {
-    put("l%26?ttl=1h", "a?lease=l%26&ttl=lease");
+    put("l%26?ttl=1h", "a?lease=l%26");
     assertThat(
             List.of(
                 ok(wire.call("GET", "/v1/kv/a", "Accept: application/json;if=expiring")),
@@ -151,7 +151,6 @@ final class LeasesTest {
     "PUT, m?lease=m, 400",
     "PUT, b?lease=l&ttl=1h, 400",
     "PUT, b?lease=l&ttl=keep, 400",
-    "PUT, b?ttl=lease, 400",
     "PATCH, m?ttl=1h&lease=l, 400",
     "DELETE, a?lease=l, 400"
   })

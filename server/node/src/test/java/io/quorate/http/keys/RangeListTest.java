@@ -32,7 +32,7 @@ final class RangeListTest {
   void descendingListingStartsBelowItsEndAndContinuesAfterNext() {
     put("a", "b", "c", "d");
     assertThat(list("after=a&end=c")).isEqualTo("{'keys':[{'key':'b'}],'next':null}");
-    assertThat(list("reverse=true&end=d&limit=ranged:2"))
+    assertThat(list("reverse=true&end=d&limit=2"))
         .isEqualTo("{'keys':[{'key':'c'},{'key':'b'}],'next':'b'}");
     assertThat(list("reverse=true&end=d&after=b")).isEqualTo("{'keys':[{'key':'a'}],'next':null}");
   }
@@ -60,7 +60,7 @@ final class RangeListTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7", "limit=ranged:"})
+      strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7"})
   void invalidParameterIsNamed(String query) {
     ReceivedResponse response = wire.call("GET", "/v1/kv?" + query);
     assertThat(response.status()).isEqualTo(400);

@@ -47,8 +47,6 @@ final class QuorateProtocol implements Protocol {
     Workload workload = log.workload();
     Integer quorum = config.quorum();
     String fields = client.headers();
-    // A follower of release 1.6 that stands in for the leader would otherwise serve reads itself.
-    String leaderQuery = client.isForwarding() ? "?consistency=confirmed" : "";
     beforePutKey = ascii("PUT " + nodes.get(0).path() + "/v1/kv/");
     beforeGetKey =
         nodes.stream().map(node -> ascii("GET " + node.path() + "/v1/kv/")).toArray(byte[][]::new);
@@ -70,7 +68,7 @@ final class QuorateProtocol implements Protocol {
             .map(
                 node ->
                     ascii(
-                        (node.equals(config.leader()) ? leaderQuery : "?consistency=local")
+                        (node.equals(config.leader()) ? "" : "?consistency=local")
                             + " HTTP/1.1\r\n"
                             + fields
                             + "host: "

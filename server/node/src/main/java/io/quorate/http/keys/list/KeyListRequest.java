@@ -1,6 +1,5 @@
 package io.quorate.http.keys.list;
 
-import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.KeyRange;
@@ -72,8 +71,7 @@ public record KeyListRequest(
 
   private static int limit(Query query, ValidationErrors errors) {
     String text = query.parameter(QueryParameter.LIMIT, errors);
-    String digits = LastRelease.Prefix.RANGED.removeFrom(text);
-    long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(digits);
+    long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(text);
     return number >= 1 && number <= MAX_LIMIT
         ? (int) number
         : errors.invalid("limit", text, "a number of keys, 1 to " + MAX_LIMIT, 0);

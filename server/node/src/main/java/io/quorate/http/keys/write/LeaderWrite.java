@@ -131,7 +131,7 @@ public final class LeaderWrite implements Action {
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     Condition condition = Conditions.of(exchange, errors);
     Key lease = LeaseParameter.of(exchange, errors);
-    long ttlMillis = LeaseParameter.ttlMillis(exchange.query(), lease, errors);
+    long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
     long graceMillis = Parameters.graceMillis(exchange.query(), errors);
     LeaseParameter.validate(lease, key, ttlMillis, errors);
     if (exchange.method().equals(HttpMethod.DELETE)) {

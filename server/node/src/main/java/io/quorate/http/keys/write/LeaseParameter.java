@@ -1,11 +1,9 @@
 package io.quorate.http.keys.write;
 
 import io.netty.handler.codec.http.HttpMethod;
-import io.quorate.cluster.LastRelease;
 import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.Query;
 import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +25,6 @@ public final class LeaseParameter {
       errors.badRequest("lease is empty; it takes a key that has a time to live");
     }
     return lease;
-  }
-
-  /** The query's {@code ttl}. */
-  static long ttlMillis(Query query, @Nullable Key lease, ValidationErrors errors) {
-    return lease != null
-            && query.parameter(QueryParameter.TTL, errors).equals(LastRelease.TTL_WITH_LEASE)
-        ? 0
-        : Parameters.ttlMillis(query, errors);
   }
 
   public static void validate(

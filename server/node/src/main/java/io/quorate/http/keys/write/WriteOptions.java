@@ -49,7 +49,7 @@ public record WriteOptions(
     QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
     Optional<IdempotencyKey> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
-    String quorum = Parameters.quorumText(query, quorumErrors);
+    String quorum = query.parameter(QueryParameter.W, quorumErrors);
     int required = Parameters.quorum(quorum, range, settings.writeQuorum(), quorumErrors);
     boolean namesZones = query.has(QueryParameter.ZONES);
     boolean explicitZero = required == 0 && Parameters.number(quorum) == 0;
