@@ -57,7 +57,7 @@ def time_limit(timeout: Duration | None) -> float | None:
 
 
 def millis(name: str, duration: Duration) -> str:
-    """A duration in the form that every release accepts."""
+    """A duration as the value of a query parameter."""
     return f"{max(1, round(seconds(name, duration) * 1000))}ms"
 
 

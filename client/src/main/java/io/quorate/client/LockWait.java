@@ -85,7 +85,7 @@ final class LockWait {
     return switch ((NotGranted) result) {
       case STILL_QUEUED -> adopt();
       case HELD -> orPause(adopt(), RETRY);
-      case NO_QUEUE -> orPause(tryOnce(), RETRY);
+      case QUEUE_FULL -> orPause(tryOnce(), RETRY);
     };
   }
 

@@ -33,8 +33,8 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     STILL_QUEUED,
     /** The wait is over. */
     HELD,
-    /** The queue is full, or a leader of 1.6 has none because a member has never responded. */
-    NO_QUEUE
+    /** The leader has no place for another waiter. */
+    QUEUE_FULL
   }
 
   /** What the polls of one wait share. */
@@ -114,8 +114,7 @@ record QueueCall(Call<WriteResult> write, Place place) implements Call<QueueCall
     return switch (response.status()) {
       case 412 ->
           response.hasCode(ErrorCodes.STILL_QUEUED) ? NotGranted.STILL_QUEUED : NotGranted.HELD;
-      case 409 -> response.hasCode(ErrorCodes.FEATURE_UNAVAILABLE) ? NotGranted.NO_QUEUE : null;
-      case 429 -> NotGranted.NO_QUEUE;
+      case 429 -> NotGranted.QUEUE_FULL;
       default -> null;
     };
   }

@@ -14,11 +14,11 @@ final class BatchOutcomeTest extends AgainstFakeNode {
   private static final String VALUE = "{'key':'n','value':'4','epoch':1,'version':6}";
   private static final String REPLAYED =
       "{'epoch':1,'version':7,'acks':1,'required':1,'results':[{'key':'n','revision':'1.7','sum':5},{'key':'k','unknown':true}]}";
-  private static final String UNAVAILABLE =
-      "{'detail':'not yet','code':'feature_unavailable','outcome':'not_applied'}";
+  private static final String NOT_A_NUMBER =
+      "{'detail':'no number','code':'not_a_number','outcome':'not_applied'}";
 
   BatchOutcomeTest() {
-    node.status = "'role':'leader','sequenced_writes':true,'transactions':true";
+    node.status = "'role':'leader','sequenced_writes':true";
   }
 
   private long increment(boolean async) {
@@ -39,19 +39,18 @@ final class BatchOutcomeTest extends AgainstFakeNode {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void clusterWithoutTransactionsGetsNoAdd(boolean async) {
-    node.status = "'role':'leader','transactions':false";
-    node.then(200, VALUE).then(200, FakeNode.WRITTEN);
+  void refusedAddFallsBackToAnUpdate(boolean async) {
+    node.then(409, NOT_A_NUMBER).then(200, VALUE).then(200, FakeNode.WRITTEN);
     assertThat(increment(async)).isEqualTo(5);
-    assertThat(node.requests()).map(FakeNode.Received::body).containsExactly("", "5");
+    assertThat(node.requests()).map(FakeNode.Received::body).hasSize(3).endsWith("", "5");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void addInDoubtNeverFallsBack(boolean async) {
-    node.then(FakeNode.HANG_UP, "").then(409, UNAVAILABLE);
+    node.then(FakeNode.HANG_UP, "").then(409, NOT_A_NUMBER);
     assertThatThrownBy(() -> increment(async))
-        .hasMessageContainingAll("may or may not be applied", "not yet");
+        .hasMessageContainingAll("may or may not be applied", "no number");
     assertThat(node.requests()).hasSize(2);
   }
 

@@ -86,12 +86,16 @@ final class ClientListenerTest implements ClientListener {
     resume.complete(true);
     node.then(200, FakeNode.WRITTEN);
     node.when(
+        request -> request.target().startsWith("/v1/batch"),
+        409,
+        "{'detail':'no number','code':'not_a_number','outcome':'not_applied'}");
+    node.when(
         request -> request.target().startsWith("/v1/kv/k") && request.body().isEmpty(),
         404,
         "{'detail':'absent','code':'no_such_key'}");
     try (QuorateClient client = QuorateClient.builder(node.url()).listener(this).build()) {
       client.async().update("k", absent -> new byte[1], Quorum.DEFAULT).join();
-      // This node has no transactions, so the increment falls back to an update.
+      // The node refuses the add, so the increment falls back to an update.
       client.async().increment("k", 1, Quorum.DEFAULT).join();
     }
     assertThat(reports)

@@ -105,13 +105,12 @@ final class FencedLockTest extends AgainstFakeNode {
     assertThat(node.requests()).allMatch(request -> request.header("Idempotency-Key").isEmpty());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {409, 429})
-  void lockIsTakenWithoutTheQueueIfThatIsRefused(int status) throws InterruptedException {
+  @Test
+  void lockIsTakenWithoutTheQueueIfThatIsFull() throws InterruptedException {
     node.when(
         request -> request.target().contains("wait="),
-        status,
-        "{'detail':'no','outcome':'not_applied','code':'feature_unavailable'}");
+        429,
+        "{'detail':'no','outcome':'not_applied'}");
     node.then(404, ABSENT).then(200, FakeNode.WRITTEN);
     assertThat(client.lock("name", HOUR).isHeld()).isTrue();
   }

@@ -52,7 +52,6 @@ final class ManualNode implements AutoCloseable {
   volatile String statusFields = KEEP_ALIVE;
 
   /** The fields of the status that report what the cluster accepts. */
-  volatile String features = "'sequenced_writes':true";
 
   /** The status is sent once this has completed. */
   volatile CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
@@ -113,7 +112,7 @@ final class ManualNode implements AutoCloseable {
         if (line.startsWith("GET /v1/status ")) {
           started.join();
           request.respond(
-              200, statusFields, "{'role':'leader','incarnation':'1'," + features + "}");
+              200, statusFields, "{'role':'leader','incarnation':'1','sequenced_writes':true}");
         } else {
           requests.add(request);
         }

@@ -29,7 +29,6 @@ final class WriteListsTest {
 
   WriteListsTest() throws IOException {
     node = new ManualNode();
-    node.features = node.features.concat(",'transactions':true,'write_lists':true");
     ClientListener listener =
         new ClientListener() {
           @Override
@@ -202,14 +201,6 @@ final class WriteListsTest {
     async.put("a", "v");
     async.put("b", "v");
     gate.confirm();
-    assertThat(List.of(node.next().line(), node.next().line()))
-        .allMatch(line -> line.startsWith("PUT"));
-  }
-
-  @Test
-  void noListIsSentToAnEarlierRelease() throws Exception {
-    node.features = "'sequenced_writes':true";
-    puts("a", "b");
     assertThat(List.of(node.next().line(), node.next().line()))
         .allMatch(line -> line.startsWith("PUT"));
   }

@@ -83,14 +83,6 @@ public final class Attempts {
     return router.acceptsSequences();
   }
 
-  boolean mayUseTransactions() {
-    return router.acceptsTransactions();
-  }
-
-  boolean mayUseLists() {
-    return router.acceptsLists();
-  }
-
   Route route() {
     return Objects.requireNonNull(route);
   }

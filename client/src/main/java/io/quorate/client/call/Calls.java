@@ -92,12 +92,10 @@ public final class Calls {
     List<Item> items = List.of(add);
     Function<DecodedResponse, Long> result =
         response -> Access.get().newBatchResult(items, observe(response)).sum(0);
-    WriteCall<Long> call =
-        add.fitsInList()
-            ? new WriteCall<>(
-                new ListItem<>(add, quorum, (write, sum) -> sum), keys, idempotent, result)
-            : write(add.toRequest(), items, quorum, result);
-    return call.onlyWithTransactions();
+    return add.fitsInList()
+        ? new WriteCall<>(
+            new ListItem<>(add, quorum, (write, sum) -> sum), keys, idempotent, result)
+        : write(add.toRequest(), items, quorum, result);
   }
 
   /** The result has a version for each member, and a sum for each add that has a version. */

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ErrorCodes {
   public static final String CONDITION_UNMET = "condition_unmet";
-  public static final String FEATURE_UNAVAILABLE = "feature_unavailable";
   public static final String HELD_BACK = "held_back";
   public static final String NOT_A_NUMBER = "not_a_number";
   public static final String NO_SUCH_KEY = "no_such_key";

@@ -31,7 +31,7 @@ final class ListCall extends WriteCall<JsonObject> {
   @Override
   Request newRequest(Attempts attempts) {
     // A proxy may not pass the route.
-    if (!isInDoubt() && !(attempts.mayUseLists() && attempts.isDirect())) {
+    if (!isInDoubt() && !attempts.isDirect()) {
       throw new RejectedException(409, "this node takes no lists of writes");
     }
     List<@Nullable Item> items = new ArrayList<>(members.size());

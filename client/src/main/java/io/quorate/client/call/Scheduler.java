@@ -66,7 +66,6 @@ final class Scheduler {
   private final Runnable drainTask = guarded(this::drain);
   private final Runnable deliverTask = guarded(this::deliver);
   private final Runnable recoverTask = guarded(this::recover);
-  private final Router router;
   private final WriteGatherer gatherer;
   private final Predicate<CallGroup> isPipelined;
   private final Runnable onTaskEnded;
@@ -111,7 +110,6 @@ final class Scheduler {
     this.callbacks = threads.callbacks();
     this.jobThreads = threads.newPool("call");
     this.routes = new RouteSearches(router, loop, threads);
-    this.router = router;
     this.gatherer = new WriteGatherer(this, calls);
     loop.scheduleWithFixedDelay(
         guarded(this::audit), AUDIT_SECONDS, AUDIT_SECONDS, TimeUnit.SECONDS);
@@ -180,7 +178,7 @@ final class Scheduler {
   }
 
   boolean takesLists(CallGroup group) {
-    return router.acceptsLists() && isPipelined.test(group);
+    return isPipelined.test(group);
   }
 
   private GroupState stateOf(CallGroup group) {

@@ -53,8 +53,6 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
    */
   private boolean fenceFailsForGood;
 
-  private boolean needsTransactions;
-
   /** Whether an earlier attempt has been applied, or may still be. */
   private boolean inDoubt;
 
@@ -163,16 +161,6 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     return this;
   }
 
-  /**
-   * Rejects the write without a request unless the cluster has reported that it supports
-   * transactions, which a leader of 1.6 does only once every member has responded. Its refusal
-   * could be lost, and the doubt would rule out a fallback.
-   */
-  WriteCall<T> onlyWithTransactions() {
-    needsTransactions = true;
-    return this;
-  }
-
   @Override
   public CallReport.Kind kind() {
     if (shape == ResponseShape.PREFIX_DELETE) {
@@ -253,9 +241,6 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
   @Override
   public Request request(Attempts attempts) {
     checkSendable();
-    if (needsTransactions && !inDoubt && !attempts.mayUseTransactions()) {
-      throw new RejectedException(409, "the cluster takes no transactions yet; start all nodes");
-    }
     Request plain = Access.get().applyQuorum(quorum, newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
       idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;

@@ -120,17 +120,11 @@ public final class Router {
   /** The latest leader found. Guarded by this. */
   private @Nullable Route lastLeader;
 
-  /** Whether the end of an election or an upgrade may soon outdate the route. Guarded by this. */
+  /** Whether the end of an election may soon outdate the route. Guarded by this. */
   private boolean provisional;
 
   /** Written under this. */
   private volatile boolean acceptsSequences;
-
-  /** Written under this. */
-  private volatile boolean acceptsTransactions;
-
-  /** Written under this. */
-  private volatile boolean acceptsLists;
 
   /** That of the latest route with a long attempt. Guarded by this. */
   private @Nullable RouteMonitor monitor;
@@ -218,16 +212,6 @@ public final class Router {
     return acceptsSequences;
   }
 
-  /** Whether the cluster has reported that it accepts check, get and add in batches. */
-  public boolean acceptsTransactions() {
-    return acceptsTransactions;
-  }
-
-  /** Whether the cluster has reported that it accepts lists of writes. */
-  public boolean acceptsLists() {
-    return acceptsLists;
-  }
-
   /** The leader if the client can reach it, or else another node. */
   public Route leader(Duration timeout) throws NoRouteException, InterruptedException {
     Route route = knownLeader();
@@ -277,9 +261,6 @@ public final class Router {
     acceptsSequences =
         node.status().getBoolean("sequenced_writes", false)
             || (acceptsSequences && !route.leader());
-    acceptsTransactions =
-        node.status().getBoolean("transactions", false) || (acceptsTransactions && !route.leader());
-    acceptsLists = node.status().getBoolean("write_lists", false);
     boolean wasProvisional = toLeader.getAndSet(route) != null && provisional;
     provisional = !route.leader() || !acceptsSequences;
     long backoffNanos = wasProvisional ? 2 * refreshNanos : FIRST_REFRESH.toNanos();

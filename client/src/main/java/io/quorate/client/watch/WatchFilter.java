@@ -42,7 +42,7 @@ public record WatchFilter(String text, boolean exact) {
     return Math.max(MIN_WEIGHT, quoted().getBytes(StandardCharsets.UTF_8).length + 1);
   }
 
-  /** The request that nodes of every release take. */
+  /** The request for this filter alone. It passes a proxy that refuses a POST. */
   Request toGet() {
     return Request.get(PATH).withParameter(exact ? "key" : "prefix", text);
   }
