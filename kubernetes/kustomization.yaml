@@ -11,5 +11,5 @@ resources: [nodes.yaml, services.yaml, disruption-budget.yaml, network-policy.ya
 # components: [closed]
 images:
   # Set newName to an image in a registry that the machines reach, such as registry.example/quorate.
-  # It must be of release 1.6 or later.
+  # It must be of release 2.0 or later.
   - {name: quorate, newName: quorate, newTag: latest}

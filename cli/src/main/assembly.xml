@@ -65,6 +65,12 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../kubernetes/helm/quorate/files/backup.sh</source>
+      <outputDirectory>systemd</outputDirectory>
+      <destName>backup.sh</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../command/src/main/resources/io/quorate/command/commands.txt</source>
       <outputDirectory>lib</outputDirectory>
       <destName>commands.txt</destName>

@@ -6,7 +6,7 @@ replicaCount: 3
 image:
   # The target "node" of the Dockerfile.
   repository: quorate
-  # Release 1.6 or later. Default: the chart's appVersion.
+  # Release 2.0 or later. Default: the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []

@@ -1,5 +1,6 @@
 # Saves a verified backup in BACKUP_DIR, and only then deletes the older ones of this NAME beyond KEEP.
 # With --follow, keeps a continuous backup of the last KEEP_FOR there instead.
+# The chart runs this script, and so do the archive's systemd units.
 set -euo pipefail
 # Under systemd, the default Java is the node's. Its settings are not a shell script, so they cannot be sourced.
 if [[ -z ${JAVA_HOME:-} && -n ${CREDENTIALS_DIRECTORY:-} && -f $CREDENTIALS_DIRECTORY/node.env ]]; then
@@ -20,12 +21,5 @@ cd "${BACKUP_DIR:-/backups}"
 # Left by a job that was killed.
 find . -maxdepth 1 -name 'quorate-*.unfinished' -mmin +60 -delete
 file=$NAME-$(date -u +%Y%m%dT%H%M%SZ).snapshot
-# An image of 1.6 saves an outdated backup and exits with 0.
-report=$(quorate backup --json --timeout 1m "$file")
-if [[ $report == *'"may_be_behind":true'* ]]; then
-  rm -- "$file"
-  echo "discarded the backup: it could lack confirmed writes, and would displace one that has them" >&2
-  exit 1
-fi
-echo "$report"
+quorate backup --json --timeout 1m "$file"
 printf '%s\n' "$NAME"-????????T??????Z.snapshot | head -n "-$KEEP" | xargs -r rm -v --

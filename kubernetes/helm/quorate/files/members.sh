@@ -6,8 +6,8 @@ if [ "$mode" = shrink ]; then add=add_running; else add=add_missing; fi
 
 # As a hook, this script runs in the new image before an upgrade replaces any pod. Early releases print no version.
 case $(quorate version) in
-  '' | 'quorate 1.'[0-5].*)
-    echo "image.tag: this chart cannot run the release in that image; set 1.6 or later, or keep the chart of that release" >&2
+  '' | 'quorate 1.'*)
+    echo "image.tag: this chart cannot run the release in that image; set 2.0 or later, or keep the chart of that release" >&2
     exit 1
     ;;
 esac

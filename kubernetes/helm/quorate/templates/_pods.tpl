@@ -21,8 +21,8 @@ securityContext: {{ toJson $context }}
 {{- define "quorate.container" -}}
 {{- $tag := include "quorate.text" (.Values.image.tag | default .Chart.AppVersion) -}}
 {{- /* files/members.sh checks the image itself, whatever its tag. */ -}}
-{{- if regexMatch `^v?(0[.][12]|1[.][0-5])($|[-.@_])` $tag -}}
-{{- fail (printf "image.tag: this chart cannot run release %s; set 1.6 or later, or keep the chart of that release" $tag) -}}
+{{- if regexMatch `^v?(0[.][12]|1[.][0-6])($|[-.@_])` $tag -}}
+{{- fail (printf "image.tag: this chart cannot run release %s; set 2.0 or later, or keep the chart of that release" $tag) -}}
 {{- end -}}
 image: "{{ .Values.image.repository }}:{{ $tag }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}

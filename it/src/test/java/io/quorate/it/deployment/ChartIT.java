@@ -102,7 +102,7 @@ final class ChartIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.6", "1.6.0", "1.10.0", "2.0.0", "latest", "15", "1.5x"})
+  @ValueSource(strings = {"2.0", "2.0.0", "1.10.0", "latest", "15", "1.5x"})
   void tagThatNamesNoEarlierReleaseIsAccepted(String tag) {
     assertThat(render("quorate", "image.tag=" + tag)).containsValue("quorate:" + tag);
   }
@@ -110,11 +110,10 @@ final class ChartIT {
   /** The hook runs before an upgrade replaces anything. Early releases lack the command. */
   @ParameterizedTest
   @CsvSource({
-    "echo quorate 1.5.0, 1",
+    "echo quorate 1.6.0, 1",
     "return 2, 1",
-    "echo quorate 1.6.0, 0",
-    "echo quorate 1.10.0, 0",
-    "echo quorate 2.0.0, 0"
+    "echo quorate 2.0.0, 0",
+    "echo quorate 10.0.0, 0"
   })
   void hookRefusesAnEarlierImageWhateverItsTag(String version, int status) {
     String script =
@@ -130,7 +129,7 @@ final class ChartIT {
     Command result = Command.run(hook.redirectErrorStream(true));
 
     assertThat(result.status()).as(result.printed()).isEqualTo(status);
-    assertThat(result.printed().contains("1.6 or later")).isEqualTo(status != 0);
+    assertThat(result.printed().contains("2.0 or later")).isEqualTo(status != 0);
   }
 
   /** With --reuse-values, an upgrade keeps networkPolicy.enabled=false, which nobody has chosen. */
@@ -231,9 +230,9 @@ final class ChartIT {
   @CsvSource({
     "replicaCount=2, replicaCount",
     "replicas=5, replicas",
-    "image.tag=1.5.0, 1.6 or later",
-    "image.tag=v1.3-arm64, 1.6 or later",
-    "image.tag=0.2.0@sha256:00, 1.6 or later",
+    "image.tag=1.6.0, 2.0 or later",
+    "image.tag=v1.3-arm64, 2.0 or later",
+    "image.tag=0.2.0@sha256:00, 2.0 or later",
     "env.PORT=1, the chart manages",
     "podDisruptionBudget.maxUnavailable=2, less than half",
     "security.existingTokenSecret=mine, security.enabled=true",
@@ -366,12 +365,6 @@ final class ChartIT {
     String emptied = "security.enabled=true,security.clients=null,security.extraNames=null";
     assertThat(render("quorate", emptied).keySet())
         .isEqualTo(render("quorate", "security.enabled=true").keySet());
-  }
-
-  @Test
-  void systemdTimerRunsTheSameBackupScript() {
-    assertThat(Path.of(CHART, "files", "backup.sh"))
-        .hasSameBinaryContentAs(Path.of("../cli/src/main/archive/systemd/backup.sh"));
   }
 
   @Test

@@ -50,9 +50,9 @@ final class HelmUpgradeIT {
 
       String generation = kubernetes.field(BACKUP, ".metadata.generation");
       Command refused =
-          Command.run(release.upgradeCommand("image.tag=1.5.0").redirectErrorStream(true));
+          Command.run(release.upgradeCommand("image.tag=1.6.0").redirectErrorStream(true));
       assertThat(refused.status()).isNotZero();
-      assertThat(refused.printed()).contains("1.6 or later");
+      assertThat(refused.printed()).contains("2.0 or later");
       assertThat(kubernetes.field(BACKUP, ".metadata.generation")).isEqualTo(generation);
     }
   }
