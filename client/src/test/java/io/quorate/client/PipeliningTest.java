@@ -265,6 +265,11 @@ final class PipeliningTest {
     try (FakeNode empty = new FakeNode().then(404, "{'detail':'absent','code':'no_such_key'}");
         QuorateClient nesting = QuorateClient.connect(empty.url())) {
       empty.when(request -> !request.header("Idempotency-Key").isEmpty(), 200, FakeNode.WRITTEN);
+      // The refusal turns each increment into an update, which is a job.
+      empty.when(
+          request -> request.body().contains("\"add\""),
+          409,
+          "{'detail':'no number','code':'not_a_number','outcome':'not_applied'}");
       Phaser allRunning = new Phaser(Pipelines.EXCLUSIVE_CAPACITY);
       Function<Optional<KeyValue>, byte[]> function =
           absent -> {

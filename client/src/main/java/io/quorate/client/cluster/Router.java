@@ -120,7 +120,7 @@ public final class Router {
   /** The latest leader found. Guarded by this. */
   private @Nullable Route lastLeader;
 
-  /** Whether the end of an election may soon outdate the route. Guarded by this. */
+  /** Whether the node does not lead or takes no sequences, which may change. Guarded by this. */
   private boolean provisional;
 
   /** Written under this. */

@@ -62,8 +62,7 @@ final class EarlierReleasesIT {
   /** A node of 1.6 can follow, because its replies are like those of this release. */
   @Test
   void earlierFollowerGetsNoVoteFromAnUpgradedNode() {
-    Cluster cluster =
-        Releases.start(nodes, Release.THIS, Release.THIS, ClusterPlan.withDisks(2));
+    Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS, ClusterPlan.withDisks(2));
     NodeHandle earlier = cluster.follower(1);
     ProcessNode upgraded = (ProcessNode) cluster.follower(2);
     Releases.change(cluster, earlier, Release.V1_6);

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster's membership in messages between nodes. A node is an index among the
- * URLs; the largest value of the field means none.
+ * A cluster's membership in messages between nodes. A node is an index among the URLs; the largest
+ * value of the field means none.
  *
  * <pre>
  *  settings i32 write quorum | i64 min delay ns | i64 max delay ns

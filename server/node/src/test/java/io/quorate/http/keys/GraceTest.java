@@ -8,7 +8,6 @@ import io.quorate.http.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How requests set a grace period, and how responses show it. */
 final class GraceTest {

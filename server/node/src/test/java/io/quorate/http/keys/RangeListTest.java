@@ -59,8 +59,7 @@ final class RangeListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7"})
+  @ValueSource(strings = {"reverse=1", "count=", "end=%ff", "delimiter=%", "min_version=7"})
   void invalidParameterIsNamed(String query) {
     ReceivedResponse response = wire.call("GET", "/v1/kv?" + query);
     assertThat(response.status()).isEqualTo(400);
