@@ -11,15 +11,17 @@ from ..stage import SHORT_TIMEOUT_MS, Stage, scenario
 from .locks import LONG_TTL_MS, SHORT_TTL_MS
 
 
-def start_objects(client: Client) -> list[Handle]:
-    """Starts one object of each kind whose caller waits for the start."""
+def start_claims(client: Client) -> list[Handle]:
     return [
         client.lock("lock", LONG_TTL_MS),
         client.lease("lease", LONG_TTL_MS),
         client.register("instance", LONG_TTL_MS, "service", "address"),
-        client.cache("data/"),
-        client.watch("data/"),
     ]
+
+
+def start_objects(client: Client) -> list[Handle]:
+    """Starts one object of each kind whose caller waits for the start."""
+    return [*start_claims(client), client.cache("data/"), client.watch("data/")]
 
 
 @scenario
@@ -61,9 +63,12 @@ def objects_start_during_a_short_outage(s: Stage) -> None:
 
 @scenario
 def objects_start_during_a_long_outage(s: Stage) -> None:
-    """Each start fails after the timeout."""
+    """Each start fails after the timeout. A start that writes also fails if the cluster still serves reads."""
+    read_only = s.new_cluster(1).nodes[0]
+    read_only.on(is_write, responses.QUEUE_TIMEOUT, ALWAYS)
+    claims = start_claims(s.connected_client(read_only, timeout_ms=SHORT_TIMEOUT_MS))
     s.a.stop()
-    for each in start_objects(s.client(timeout_ms=SHORT_TIMEOUT_MS)):
+    for each in claims + start_objects(s.client(timeout_ms=SHORT_TIMEOUT_MS)):
         each.opening.fails_with("unavailable")
 
 
