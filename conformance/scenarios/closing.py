@@ -128,6 +128,7 @@ def leader_writes_late_in_a_close(s: Stage) -> None:
     client = s.connected_client(timeout_ms=2 * LOOP_TIMEOUT_MS)
     election = client.campaign("leader", LONG_TTL_MS, linger=True).opened()
     election.reports(True)
+    election.put("k", "first step").succeeds()  # the first write of a term is allowed even without a check
     close = client.close()
     election.lingers()
     expect(not close.ends_within(0.6 * LOOP_TIMEOUT_MS / 1000), "close waits for the task")
