@@ -228,6 +228,25 @@ class SlowTasks(FakeNodeCase):
         client.campaign("leader", 10 * timeout, lead).wait_ended()
         self.assertEqual(steps, ["first"])
 
+    def test_a_close_in_a_block_of_the_leaders_lock_on_another_thread_releases_other_keys_at_once(self) -> None:
+        timeout, released, waits = 10 * PATIENCE, threading.Event(), list[bool]()
+        locks: queue.SimpleQueue[quorate.Lock] = queue.SimpleQueue()
+
+        def lead(lock: quorate.Lock) -> None:
+            locks.put(lock)
+            waits.append(released.wait(PATIENCE))
+
+        def release(_: Seen) -> Reply:
+            released.set()
+            return written()
+
+        client = self.connect(written(), written(), release, timeout=timeout)
+        client.lease("lease", 10 * timeout)
+        client.campaign("leader", 10 * timeout, lead)
+        with locks.get(timeout=PATIENCE):
+            client.close()
+        self.assertEqual(waits, [True])
+
 
 class RefusedElections(FakeNodeCase):
     def test_a_full_store_is_waited_out_but_a_forbidden_key_ends_the_election(self) -> None:
