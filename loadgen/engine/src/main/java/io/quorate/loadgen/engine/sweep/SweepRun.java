@@ -75,7 +75,9 @@ public final class SweepRun {
       restored = target.restore();
     }
     runner.output().step("proof and report", SweepPlan.REPORT_SECONDS);
-    cutShort = cutShort == null ? target.failure() : cutShort;
+    if (cutShort == null) {
+      cutShort = target.failure();
+    }
     Sweep.Proof proof = cutShort == null ? target.prove() : null;
     String incomplete = incomplete(cutShort);
     Audit audit = report.end(incomplete, proof, staleness, runner.failures()).audit();
@@ -101,37 +103,51 @@ public final class SweepRun {
 
   /** Prepares each quorum, which runs the target's experiments, but sends no load. */
   private @Nullable String examine() {
-    String cutShort = null;
     // The store has the largest quorum already, and the outages begin with the second largest.
     List<Integer> quorums = new ArrayList<>(plan.quorums().stream().sorted().toList());
     Collections.rotate(quorums, 1);
     for (int quorum : quorums) {
-      Pass pass = new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1);
-      cutShort = cutShort == null ? target.prepare(pass) : cutShort;
+      String cutShort = prepareLightPass(quorum);
+      if (cutShort != null) {
+        return cutShort;
+      }
     }
-    return cutShort;
+    return null;
+  }
+
+  private @Nullable String prepareLightPass(int quorum) {
+    return target.prepare(new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1));
   }
 
   /** Returns why the sweep stopped early, or null if it did not. */
   private @Nullable String measure() throws CommandException {
     WarmUp warmUp = new WarmUp(plan, runner, target);
-    Random order = new Random(settings.workload().seed());
     String cutShort = warmUp.preload();
-    cutShort = cutShort == null ? warmUp.open() : cutShort;
+    if (cutShort != null) {
+      return cutShort;
+    }
+    cutShort = warmUp.open();
+    if (cutShort != null) {
+      return cutShort;
+    }
+    cutShort = measureRounds(warmUp);
+    if (cutShort != null) {
+      return cutShort;
+    }
+    return settings.staleness() ? measureStaleness() : null;
+  }
+
+  private @Nullable String measureRounds(WarmUp warmUp) throws CommandException {
+    Random order = new Random(settings.workload().seed());
     for (int round = 1; round <= settings.rounds(); round++) {
       for (Sweep.Load load : settings.loads()) {
-        cutShort = cutShort == null ? measure(plan.passes(load, round), warmUp, order) : cutShort;
+        String cutShort = measure(plan.passes(load, round), warmUp, order);
+        if (cutShort != null) {
+          return cutShort;
+        }
       }
     }
-    if (settings.staleness()) {
-      for (int quorum : plan.quorums()) {
-        Pass pass = new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1, 1);
-        cutShort = cutShort == null ? target.prepare(pass) : cutShort;
-        cutShort = cutShort == null ? measureStaleness(quorum) : cutShort;
-      }
-    }
-
-    return cutShort;
+    return null;
   }
 
   private @Nullable String measure(List<Pass> passes, WarmUp warmUp, Random order)
@@ -147,6 +163,20 @@ public final class SweepRun {
       passesCutShort.addAll(load.passesCutShort());
       return cutShort;
     }
+  }
+
+  private @Nullable String measureStaleness() {
+    for (int quorum : plan.quorums()) {
+      String cutShort = prepareLightPass(quorum);
+      if (cutShort != null) {
+        return cutShort;
+      }
+      cutShort = measureStaleness(quorum);
+      if (cutShort != null) {
+        return cutShort;
+      }
+    }
+    return null;
   }
 
   private @Nullable String measureStaleness(int quorum) {
