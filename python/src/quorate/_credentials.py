@@ -40,7 +40,8 @@ class Credentials:
                 self.token = _read_token(self._token_file) or self.token  # the file is empty while it is rewritten
 
     def load_tls(self) -> ssl.SSLContext:
-        self.tls = self.tls or self._create_context()
+        if self.tls is None:
+            self.tls = self._create_context()
         return self.tls
 
     def _create_context(self) -> ssl.SSLContext:

@@ -174,7 +174,9 @@ class Acquisition implements Resource {
       throw error;
     }
     const { problem } = error;
-    this.#ticket = typeof problem.ticket === "string" ? problem.ticket : this.#ticket;
+    if (typeof problem.ticket === "string") {
+      this.#ticket = problem.ticket;
+    }
     if (left <= 0 && error instanceof UnknownOutcomeError) {
       throw error;
     }

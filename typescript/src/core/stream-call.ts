@@ -112,7 +112,9 @@ class StreamCall extends Call<Stream> {
     }
     if (route.leads) {
       this.#isLeaderFull = refusal === this.#full;
-      this.#leadersGone = this.#isLeaderFull ? undefined : this.#leadersGone;
+      if (this.#isLeaderFull) {
+        this.#leadersGone = undefined;
+      }
     }
     return true;
   }

@@ -122,7 +122,9 @@ export class Subscription implements Watch, Resource {
     for (const { events, position } of this.#steps) {
       for (const event of events) {
         this.#signal.throwIfAborted();
-        this.#position = event.more ? this.#position : later(this.position, position);
+        if (!event.more) {
+          this.#position = later(this.position, position);
+        }
         yield event;
       }
       this.#position = later(this.position, position);

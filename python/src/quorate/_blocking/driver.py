@@ -60,7 +60,10 @@ def _unwind(coroutine: Coroutine[Any, Any, object]) -> None:
 
 def _poll(readers: Collection[int], writers: Collection[int], deadline: float) -> Collection[int]:
     timeout = deadline - time.monotonic()
-    timeout = 0 if timeout < 0 else timeout if timeout < MAX_BLOCK_SECONDS else MAX_BLOCK_SECONDS
+    if timeout < 0:
+        timeout = 0
+    elif timeout > MAX_BLOCK_SECONDS:
+        timeout = MAX_BLOCK_SECONDS
     if not readers and not writers:
         time.sleep(timeout)
         return ()

@@ -163,7 +163,8 @@ class Call(Generic[T]):
                 if error.problem.get("status") != 401 or not await self._has_new_token(token, deadline):
                     raise
                 self._failure = error
-            backoff = backoff or Backoff(runtime, deadline)
+            if backoff is None:
+                backoff = Backoff(runtime, deadline)
             if not self._is_aborted() and not await backoff.pause():
                 raise self._failure
         raise closed_error()

@@ -286,7 +286,8 @@ class Registrant(Keeper):
                 return await self._acquire()
             except ConditionFailedError as error:
                 latest = await self.key.store.get(self.key.name)
-                first = first or latest
+                if first is None:
+                    first = latest
                 if self._runtime.now() >= deadline or (first and latest and _stays_in_use(first, latest)):
                     message = f"{self.key} is still in use: give each process its own name"
                     raise ConditionFailedError(message, error.problem) from None

@@ -161,7 +161,8 @@ class _StreamCall(Call[Response]):
             return False
         if route.leads:
             self._is_leader_full = refusal is self._limit
-            self._leaders_gone = None if self._is_leader_full else self._leaders_gone
+            if self._is_leader_full:
+                self._leaders_gone = None
         return True
 
     def _start_after(self, revision: Revision) -> None:

@@ -37,7 +37,8 @@ class Transport:
         self, endpoint: Endpoint, request: Request, timeout: float, scope: Scope | None = None, anonymous: bool = False
     ) -> Response:
         """Returns the response, or raises NetworkError. An event stream leaves its connection in the scope."""
-        scope = scope or Scope()
+        if scope is None:
+            scope = Scope()
         data = request.encode(endpoint, "" if anonymous else self._credentials.token)
         connection = self.pool.take(endpoint) or await self._open(endpoint, self._deadline(timeout, scope))
         try:

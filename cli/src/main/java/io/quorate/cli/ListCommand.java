@@ -87,11 +87,21 @@ final class ListCommand extends ClientCommand {
 
   private Listing listing() {
     Listing listing = Listing.of(prefix).after(after);
-    listing = values ? listing : listing.keysOnly();
-    listing = reverse ? listing.reverse() : listing;
-    listing = end == null ? listing : listing.end(end);
-    listing = limit == null ? listing : listing.limit(limit);
-    listing = delimiter == null ? listing : listing.delimiter(delimiter);
+    if (!values) {
+      listing = listing.keysOnly();
+    }
+    if (reverse) {
+      listing = listing.reverse();
+    }
+    if (end != null) {
+      listing = listing.end(end);
+    }
+    if (limit != null) {
+      listing = listing.limit(limit);
+    }
+    if (delimiter != null) {
+      listing = listing.delimiter(delimiter);
+    }
     return minVersion == null ? listing : listing.minVersion(minVersion);
   }
 

@@ -45,7 +45,9 @@ public final class CommandRunner {
       status = Supervisor.encode(execute(command, terminal));
     } catch (OutOfMemoryError full) {
       // For the other commands, a node's status would mean "not found".
-      status = defaultCommand.equals("node") ? ExitStatus.JVM_FAILED : status;
+      if (defaultCommand.equals("node")) {
+        status = ExitStatus.JVM_FAILED;
+      }
       err.println("out of memory: " + full.getMessage() + "; raise -Xmx in JAVA_TOOL_OPTIONS");
     } catch (RuntimeException | Error bug) {
       bug.printStackTrace(err);

@@ -46,7 +46,9 @@ final class StoredSettings {
           client
               .execute(cluster.leader(), Request.get("/v1/config"), RESPONSE_TIMEOUT)
               .as(Config.class);
-      lines = stored == null ? lines : ofSettings(stored, flags, cluster.leader());
+      if (stored != null) {
+        lines = ofSettings(stored, flags, cluster.leader());
+      }
       if (lines.isEmpty() || stop.await(POLL)) {
         break;
       }

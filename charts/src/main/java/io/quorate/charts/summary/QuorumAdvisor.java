@@ -142,7 +142,9 @@ public final class QuorumAdvisor {
         if (isFresh(result.quorum())) {
           return result;
         }
-        fallback = fallback == null ? result : fallback;
+        if (fallback == null) {
+          fallback = result;
+        }
       }
     }
     return fallback;
@@ -244,8 +246,12 @@ public final class QuorumAdvisor {
     Sweep.Result safe = null;
     Sweep.Result fast = null;
     for (Sweep.Result result : results) {
-      safe = safe == null && result.quorum() >= minQuorum() ? result : safe;
-      fast = isFast(result) ? result : fast;
+      if (safe == null && result.quorum() >= minQuorum()) {
+        safe = result;
+      }
+      if (isFast(result)) {
+        fast = result;
+      }
     }
     List<String> lines = new ArrayList<>();
     lines.add("no write quorum fits; relax one requirement:");

@@ -244,11 +244,15 @@ public sealed class WriteCall<T> implements Call<T> permits ListCall {
     Request plain = Access.get().applyQuorum(quorum, newRequest(attempts));
     if (idempotencyKey == null && kind == KeyKind.SEQUENCED) {
       idempotencyKey = attempts.clusterAcceptsSequences() ? keys.nextSequenced(slot) : null;
-      kind = idempotencyKey == null ? KeyKind.RANDOM : kind;
+      if (idempotencyKey == null) {
+        kind = KeyKind.RANDOM;
+      }
     }
     if (idempotencyKey == null && kind == KeyKind.RANDOM) {
       idempotencyKey = keys.nextRandom();
-      kind = idempotencyKey == null ? KeyKind.NONE : kind;
+      if (idempotencyKey == null) {
+        kind = KeyKind.NONE;
+      }
     }
     if (idempotencyKey == null && needsKey) {
       throw new RejectedException(

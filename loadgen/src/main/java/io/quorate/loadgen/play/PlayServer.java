@@ -244,7 +244,9 @@ final class PlayServer implements AutoCloseable {
             .withBody(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES));
     for (String field : List.of("Accept", "Last-Event-ID", "If-Match", "If-None-Match")) {
       String value = exchange.getRequestHeaders().getFirst(field);
-      request = value == null ? request : request.withHeader(field, value);
+      if (value != null) {
+        request = request.withHeader(field, value);
+      }
     }
     try (StreamedResponse response = transport.stream(node.get(), request, RESPONSE_TIMEOUT)) {
       exchange.getResponseHeaders().set("content-type", response.head().header("content-type"));

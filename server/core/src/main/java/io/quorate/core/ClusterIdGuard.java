@@ -241,7 +241,10 @@ public final class ClusterIdGuard {
     } else if (theirs.equals(stored.get())
         && members != null
         && JointConfig.contains(members.config().incoming(), members.nodeOf(follower))) {
-      acceptors = (theirs.equals(acceptedProposal) ? acceptors : 0) | 1L << follower;
+      if (!theirs.equals(acceptedProposal)) {
+        acceptors = 0;
+      }
+      acceptors |= 1L << follower;
       acceptedProposal = theirs;
     }
   }

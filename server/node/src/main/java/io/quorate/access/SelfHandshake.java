@@ -66,7 +66,9 @@ final class SelfHandshake {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-      first = first == null ? cause : first;
+      if (first == null) {
+        first = cause;
+      }
     }
 
     String describe() {

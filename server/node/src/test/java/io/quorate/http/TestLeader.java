@@ -384,7 +384,9 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
       settings = concurrent;
     }
     boolean current = settings.equals(from);
-    settings = current ? to : settings;
+    if (current) {
+      settings = to;
+    }
     Change applied = inherited && !commitsSettings ? Change.UNCOMMITTED : Change.APPLIED;
     return CompletableFuture.completedFuture(current ? applied : Change.CONFLICT);
   }

@@ -427,7 +427,9 @@ final class LogSimulation {
               process.persisted == process.log.position() || storage.isCapacityLimited(),
               Invariant.ACCEPTED_RECORDS_FIT,
               "closed, and not all is persisted");
-          mustSurviveCrash = storage.isCapacityLimited() ? mustSurviveCrash : mustSurvive;
+          if (!storage.isCapacityLimited()) {
+            mustSurviveCrash = mustSurvive;
+          }
         }
         tally.count("closed");
         storage.kill();

@@ -165,7 +165,9 @@ public final class DumpParser {
                   + DumpMarkers.END);
         }
         hasValues |= entry.value != null;
-        entry.value = entry.value == null ? defaultValue : entry.value;
+        if (entry.value == null) {
+          entry.value = defaultValue;
+        }
         add(entry);
       }
     }

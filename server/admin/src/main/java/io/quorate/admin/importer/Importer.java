@@ -41,11 +41,19 @@ public final class Importer {
       keys++;
       hasEmptyValue |= entry.hasEmptyValue();
       hasLostWrite |= entry.lostRevision() != null;
-      first = first == null ? entry : first;
+      if (first == null) {
+        first = entry;
+      }
       last = entry;
-      largest = largest == null || entry.value().length > largest.value().length ? entry : largest;
-      leased = entry.isLeased() ? entry : leased;
-      withGrace = entry.hasGrace() ? entry : withGrace;
+      if (largest == null || entry.value().length > largest.value().length) {
+        largest = entry;
+      }
+      if (entry.isLeased()) {
+        leased = entry;
+      }
+      if (entry.hasGrace()) {
+        withGrace = entry;
+      }
     }
 
     /** Common to all keys, and so within the prefix of a token that may write them. */

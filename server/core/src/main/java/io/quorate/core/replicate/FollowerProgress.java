@@ -233,7 +233,9 @@ public final class FollowerProgress implements LagDetector.Position {
     }
     if (interrupted != null) {
       boolean kept = interrupted.onAppended(write) <= MAX_KEYS_TO_REREAD;
-      interrupted = kept ? interrupted : null;
+      if (!kept) {
+        interrupted = null;
+      }
     }
   }
 

@@ -134,7 +134,9 @@ public final class Followers implements FollowersHandle {
   public long minAcknowledged() {
     long min = lastVersion();
     for (FollowerProgress follower : all) {
-      min = follower.leaving ? min : Math.min(min, follower.acknowledged.through());
+      if (!follower.leaving) {
+        min = Math.min(min, follower.acknowledged.through());
+      }
     }
     return min;
   }

@@ -165,7 +165,9 @@ final class MixUpOracle {
     for (StoryNode node : members()) {
       ClusterIdentity cluster = node.node().state().clusterIdentity().get();
       if (cluster.isBinding()) {
-        id = id == 0 ? cluster.id() : id;
+        if (id == 0) {
+          id = cluster.id();
+        }
         require(
             cluster.id() == id && !earlierIds.contains(id),
             Invariant.ONE_ID,

@@ -82,7 +82,9 @@ final class StoryDisk {
   }
 
   private boolean storeCluster(ClusterIdentity next) {
-    cluster = refusesIdentity ? cluster : next;
+    if (!refusesIdentity) {
+      cluster = next;
+    }
     return !refusesIdentity;
   }
 
@@ -162,7 +164,9 @@ final class StoryDisk {
   /** Persists all calls unless the disk is stalled, and returns whether any were pending. */
   boolean persist() {
     boolean more = !stalled && persisted < calls.size();
-    persisted = more ? calls.size() : persisted;
+    if (more) {
+      persisted = calls.size();
+    }
     return more;
   }
 }

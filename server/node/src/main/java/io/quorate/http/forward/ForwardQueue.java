@@ -193,7 +193,9 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     while (!unsent.isEmpty() && unsent.element().isLocal()) {
       unsent.remove().executeLocally();
     }
-    state = state == State.WAITING ? State.READY : state;
+    if (state == State.WAITING) {
+      state = State.READY;
+    }
   }
 
   /**

@@ -255,7 +255,9 @@ final class ForwardedRequest {
    */
   FullHttpRequest beginAttempt(String host, @Nullable String clusterId) {
     sentNanos = System.nanoTime();
-    timeoutNanos = waited ? Math.max(0, Math.min(timeoutNanos, remainingNanos())) : timeoutNanos;
+    if (waited) {
+      timeoutNanos = Math.max(0, Math.min(timeoutNanos, remainingNanos()));
+    }
     FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
     if (clusterId != null) {
       request.headers().set(ClusterHeader.NAME, clusterId);

@@ -39,7 +39,9 @@ public final class Query {
     int equalsSign = -1; // searched once for all pairs without one, which keeps this linear
     for (int pair = 0; pair < pairs; pair++) {
       ends[pair] = indexOrEnd('&', start(pair));
-      equalsSign = equalsSign < start(pair) ? indexOrEnd('=', start(pair)) : equalsSign;
+      if (equalsSign < start(pair)) {
+        equalsSign = indexOrEnd('=', start(pair));
+      }
       nameEnds[pair] = Math.min(ends[pair], equalsSign);
     }
   }
@@ -114,7 +116,9 @@ public final class Query {
     List<String> others = List.of();
     for (int pair = 0; pair < ends.length; pair++) {
       if (ends[pair] > start(pair) && !hasNameIn(pair, known)) {
-        others = others.isEmpty() ? new ArrayList<>() : others;
+        if (others.isEmpty()) {
+          others = new ArrayList<>();
+        }
         others.add(nameEnds[pair] > start(pair) ? encodedName(pair) : "=");
       }
     }

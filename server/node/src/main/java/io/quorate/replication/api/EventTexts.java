@@ -152,7 +152,9 @@ public final class EventTexts {
     if (write == null) {
       throw new IllegalStateException(event + " is not in the feed");
     }
-    write = more ? write : write.asEndOfBatch();
+    if (!more) {
+      write = write.asEndOfBatch();
+    }
     trimIdle(othersBehind * IDLE_BYTES_PER_WATCH);
     return add(
         format.pieces(write, PART_BYTES) == null

@@ -167,7 +167,9 @@ public final class Recovery {
       try {
         readable = Snapshots.read(storage, file, incarnation, Snapshots.VERIFY_ONLY);
       } catch (CorruptionException error) {
-        unreadable = unreadable == null ? error : unreadable;
+        if (unreadable == null) {
+          unreadable = error;
+        }
         obsolete.add(file);
       }
     }
@@ -223,7 +225,9 @@ public final class Recovery {
                 .scanTail()
                 .laterGroup()
             >= 0) {
-          headless = headless == null ? name : headless;
+          if (headless == null) {
+            headless = name;
+          }
         } else {
           empty.add(name);
         }

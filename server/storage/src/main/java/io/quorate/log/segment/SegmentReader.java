@@ -169,7 +169,9 @@ public final class SegmentReader {
       if (window.bytes().get(window.at(candidate)) != 0) {
         end = candidate + 1;
         if (validGroupSize(candidate) > 0) {
-          laterGroup = laterGroup < 0 ? candidate : laterGroup;
+          if (laterGroup < 0) {
+            laterGroup = candidate;
+          }
           laterFsynced =
               Math.max(laterFsynced, GroupFormat.fsynced(window.bytes(), window.at(candidate)));
         }

@@ -85,7 +85,9 @@ record DelayGuess(
         amounts.reset().results().map(each -> each.group(2) == null ? "" : each.group(2)).toList();
     int end = numbers.size() - 1;
     String unit = units.get(end).isEmpty() ? unitOf(last.key()) : units.get(end);
-    unit = knownUnit == null ? unit : knownUnit;
+    if (knownUnit != null) {
+      unit = knownUnit;
+    }
     boolean hasUnit = !unit.isEmpty();
     if (!hasUnit) {
       unit = numbers.get(end).compareTo(SECONDS_BELOW) < 0 ? "s" : "ms";

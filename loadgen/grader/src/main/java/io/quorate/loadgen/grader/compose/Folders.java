@@ -14,7 +14,9 @@ public final class Folders {
   public static String name(Path folder) {
     String name = "store";
     for (Path step : folder.toAbsolutePath().normalize()) {
-      name = step.toString().matches(GENERIC) ? name : step.toString();
+      if (!step.toString().matches(GENERIC)) {
+        name = step.toString();
+      }
     }
     return name;
   }

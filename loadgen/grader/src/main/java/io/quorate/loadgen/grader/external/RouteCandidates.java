@@ -201,7 +201,9 @@ final class RouteCandidates {
             .path(isJson ? "application/json" : "application/x-www-form-urlencoded")
             .path("schema");
     String reference = schema.path("$ref").asText();
-    schema = reference.startsWith("#/") ? api.at(reference.substring(1)) : schema;
+    if (reference.startsWith("#/")) {
+      schema = api.at(reference.substring(1));
+    }
     schema.path("required").forEach(name -> required.add(name.asText()));
     List<String> body = schema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
 

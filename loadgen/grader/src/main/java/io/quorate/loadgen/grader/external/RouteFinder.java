@@ -99,7 +99,9 @@ public final class RouteFinder {
       if (working.size() == MAX_WORKING_WRITES || !writes(leader, write, key, VALUE)) {
         continue;
       }
-      accepted = accepted == null ? write : accepted;
+      if (accepted == null) {
+        accepted = write;
+      }
       String read =
           findRead(leader, own.routes("read", RouteCandidates.reads(api)), key).orElse(null);
       if (read != null) {

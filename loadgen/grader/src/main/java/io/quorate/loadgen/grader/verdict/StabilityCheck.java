@@ -40,13 +40,17 @@ public final class StabilityCheck {
     tally.writes++;
     if (failure != null) {
       tally.failed++;
-      firstFailure = firstFailure == null ? failure : firstFailure;
+      if (firstFailure == null) {
+        firstFailure = failure;
+      }
     }
   }
 
   /** Records what no longer responds. */
   public synchronized void crashed(String sentence) {
-    crash = crash == null ? sentence : crash;
+    if (crash == null) {
+      crash = sentence;
+    }
   }
 
   public synchronized boolean hasCrashed() {

@@ -210,7 +210,9 @@ public final class Cluster implements AutoCloseable {
           }
           undecided = true;
         } catch (WritesGoneException atFollower) {
-          gone = atFollower.start().version() < gone.start().version() ? atFollower : gone;
+          if (atFollower.start().version() < gone.start().version()) {
+            gone = atFollower;
+          }
         } catch (ClusterException unavailable) {
           undecided = true;
         }

@@ -43,7 +43,9 @@ public final class FolderCheck {
     this.catalog = catalog;
     problems.addAll(catalog.problems());
     for (RecordedRun run : catalog.runs()) {
-      lastGap = covered.isEmpty() || !lastGap.isEmpty() ? lastGap : run.gap();
+      if (!covered.isEmpty() && lastGap.isEmpty()) {
+        lastGap = run.gap();
+      }
       if (!run.bases().isEmpty()) {
         cover(run);
       }
@@ -59,7 +61,9 @@ public final class FolderCheck {
     long fromMillis = first.millis();
     try {
       Mark mark = new Marks(run).around(first.version()).after();
-      fromMillis = mark == null ? fromMillis : mark.receivedMillis();
+      if (mark != null) {
+        fromMillis = mark.receivedMillis();
+      }
     } catch (DamagedFileException damaged) {
       problems.add(damaged.line());
     }

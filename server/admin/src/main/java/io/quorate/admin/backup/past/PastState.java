@@ -109,7 +109,9 @@ public final class PastState {
     Revision at = revision;
     BaseFile base = null;
     for (BaseFile each : run.bases()) {
-      base = each.version() <= at.version() ? each : base;
+      if (each.version() <= at.version()) {
+        base = each;
+      }
     }
     Revision after = base == null ? run.start() : base.base().revision();
     RecordedRun recorded = run.recorded();

@@ -80,7 +80,9 @@ final class ActualOutages {
     appended = ledger.appended();
     boolean paused = nowMillis - observedMillis > 2 * TICK_MILLIS;
     observedMillis = nowMillis;
-    resumedMillis = paused ? nowMillis : resumedMillis;
+    if (paused) {
+      resumedMillis = nowMillis;
+    }
     SimDisk disk = ledger.leader.disk();
     boolean diskFull = disk != null && disk.isFull();
     countDisturbances(paused || diskFull || ledger.leader.clusterChanges > 0);

@@ -33,7 +33,9 @@ public final class AtomicityCheck {
             Invariant.ONLY_WHAT_WAS_WRITTEN, "sent, not appended: " + mutation);
       }
       int position = write.batch.indexOf(write);
-      remaining = position == 0 && remaining == 0 ? write.batch.size() : remaining;
+      if (position == 0 && remaining == 0) {
+        remaining = write.batch.size();
+      }
       if (remaining + position != write.batch.size()) {
         throw new InvariantViolation(
             Invariant.BATCH_ATOMICITY, write + " is sent alone: " + mutations);

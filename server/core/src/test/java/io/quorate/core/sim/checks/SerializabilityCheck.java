@@ -84,7 +84,9 @@ public final class SerializabilityCheck {
     if (!reportsLate) {
       throw violation;
     }
-    firstViolation = firstViolation == null ? violation : firstViolation;
+    if (firstViolation == null) {
+      firstViolation = violation;
+    }
   }
 
   public void onRunEnded() {

@@ -235,7 +235,9 @@ public final class SimDisk implements Disk {
           InvariantViolation.Invariant.RECOVERY, node + " replaces " + cluster + " by " + next);
     }
     boolean fits = freeBytes == Long.MAX_VALUE;
-    cluster = fits ? next : cluster;
+    if (fits) {
+      cluster = next;
+    }
     return fits;
   }
 

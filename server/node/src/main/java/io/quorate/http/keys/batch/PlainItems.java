@@ -161,7 +161,9 @@ final class PlainItems {
   private boolean skipNextName(byte[] name) {
     int start = position;
     boolean found = skipPunctuation(',') && skip(name) && skipPunctuation(':');
-    position = found ? position : start;
+    if (!found) {
+      position = start;
+    }
     return found;
   }
 
@@ -184,7 +186,9 @@ final class PlainItems {
     int end = position + expected.length;
     boolean found =
         end <= body.length && Arrays.equals(body, position, end, expected, 0, expected.length);
-    position = found ? end : position;
+    if (found) {
+      position = end;
+    }
     return found;
   }
 

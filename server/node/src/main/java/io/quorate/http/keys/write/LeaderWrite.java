@@ -76,7 +76,9 @@ public final class LeaderWrite implements Action {
     Condition condition = head.condition();
     WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
-      keyFormat = condition.isNone() ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
+      if (condition.isNone()) {
+        keyFormat = WriteResponses.absentIsNotFound(keyFormat);
+      }
       condition = new Condition(EntityTags.ANY, condition.noneMatch(), condition.value());
     }
     Change change =

@@ -85,7 +85,9 @@ public final class Liveness {
       }
       SimNode leader = world.leader();
       if (leader != null && (latest == null || latest.isDone())) {
-        failure = refusal == null ? failure : refusal.reason();
+        if (refusal != null) {
+          failure = refusal.reason();
+        }
         latest = clients.sendWithLongTimeout(leader, changes.get(), defaultQuorum(leader), 1);
       }
       return false;

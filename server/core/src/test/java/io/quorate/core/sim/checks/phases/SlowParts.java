@@ -237,7 +237,9 @@ public final class SlowParts {
       ClientRequest request =
           clients.send(current, put, current.leader().minimum().defaultQuorum());
       await(request + " gets no response", request::isDone);
-      tookNanos = request.outcome == Waiter.Outcome.CONFIRMED ? now() - startNanos : tookNanos;
+      if (request.outcome == Waiter.Outcome.CONFIRMED) {
+        tookNanos = now() - startNanos;
+      }
     }
     world.timeline.runFor(Plan.TICK_NANOS + pauseNanos);
     return tookNanos;
