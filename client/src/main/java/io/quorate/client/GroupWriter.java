@@ -4,6 +4,7 @@ import io.quorate.client.call.DecodedResponse;
 import io.quorate.client.call.Dispatcher;
 import io.quorate.client.call.Failures;
 import io.quorate.client.call.Item;
+import io.quorate.client.call.Lifetime;
 import io.quorate.client.http.Request;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,7 +75,9 @@ final class GroupWriter {
       }
       for (Item item : items) {
         Request.checkEncodable(item.key());
-        Request.checkEncodable(item.lease());
+        if (item.lifetime() instanceof Lifetime.Leased lease) {
+          Request.checkEncodable(lease.key());
+        }
       }
       groups.add(new Group(List.copyOf(operations), items, Item.jsonBytes(items), writes));
     }
@@ -152,7 +155,9 @@ final class GroupWriter {
       for (Item item : group.items()) {
         if (item.isWrite()) {
           taken.add(item.key());
-          taken.add(item.lease());
+          if (item.lifetime() instanceof Lifetime.Leased lease) {
+            taken.add(lease.key());
+          }
         }
       }
     }

@@ -1,6 +1,8 @@
 package io.quorate.client;
 
 import io.quorate.client.call.Item;
+import io.quorate.client.call.Lifetime;
+import io.quorate.client.call.Precondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,56 +24,27 @@ public final class Operation {
     this.item = item;
   }
 
-  private Operation(Item.Kind kind, String key, byte[] value, String match) {
-    this(new Item(kind, key, value, "", "", match, false, "", null, null, ""));
+  private Operation withLifetime(@Nullable Lifetime lifetime) {
+    return new Operation(item.withLifetime(lifetime));
   }
 
-  private Operation withLifetime(
-      String ttl, String grace, String ttlIfNew, String lease, @Nullable BooleanSupplier ended) {
-    return new Operation(
-        new Item(
-            item.kind(),
-            item.key(),
-            item.value(),
-            ttl,
-            grace,
-            item.match(),
-            item.absent(),
-            lease,
-            ended,
-            item.expected(),
-            ttlIfNew));
-  }
-
-  private Operation withCondition(String match, boolean absent, byte @Nullable [] expected) {
-    return new Operation(
-        new Item(
-            item.kind(),
-            item.key(),
-            item.value(),
-            item.ttl(),
-            item.grace(),
-            match,
-            absent,
-            item.lease(),
-            item.leaseEnded(),
-            expected,
-            item.ttlIfNew()));
+  private Operation withCondition(Precondition condition) {
+    return new Operation(item.withCondition(condition));
   }
 
   /** Stores a copy of the value. */
   public static Operation put(String key, byte[] value) {
-    return new Operation(Item.Kind.PUT, key, value.clone(), "");
+    return new Operation(new Item(Item.Kind.PUT, key, value.clone()));
   }
 
   /** Stores the text as UTF-8. */
   public static Operation put(String key, String value) {
-    return new Operation(Item.Kind.PUT, key, value.getBytes(StandardCharsets.UTF_8), "");
+    return new Operation(new Item(Item.Kind.PUT, key, value.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Succeeds whether or not the key exists. */
   public static Operation delete(String key) {
-    return new Operation(Item.Kind.DELETE, key, new byte[0], "");
+    return new Operation(new Item(Item.Kind.DELETE, key));
   }
 
   /**
@@ -79,7 +52,7 @@ public final class Operation {
    * no value. Not for batches.
    */
   public static Operation renew(String key, Duration ttl) {
-    return new Operation(Item.Kind.PATCH, key, new byte[0], Item.ANY).ttl(ttl);
+    return new Operation(new Item(Item.Kind.PATCH, key)).ifPresent().ttl(ttl);
   }
 
   /**
@@ -88,19 +61,19 @@ public final class Operation {
    */
   public static Operation add(String key, long amount) {
     return new Operation(
-        Item.Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII), "");
+        new Item(Item.Kind.ADD, key, Long.toString(amount).getBytes(StandardCharsets.US_ASCII)));
   }
 
   /**
    * A condition of a batch, without a write: that the key exists, unless given another condition.
    */
   public static Operation check(String key) {
-    return new Operation(Item.Kind.CHECK, key, new byte[0], Item.ANY);
+    return new Operation(new Item(Item.Kind.CHECK, key)).ifPresent();
   }
 
   /** Reads a key as it is before the batch, see {@link BatchResult#value}. */
   public static Operation get(String key) {
-    return new Operation(Item.Kind.GET, key, new byte[0], "");
+    return new Operation(new Item(Item.Kind.GET, key));
   }
 
   /**
@@ -109,7 +82,8 @@ public final class Operation {
    * @throws IllegalArgumentException if the time is below 1 ms, or overflows a long of nanoseconds
    */
   public Operation ttl(Duration time) {
-    return withLifetime(format("a time to live", time), item.grace(), "", "", null);
+    String grace = item.lifetime() instanceof Lifetime.Ttl ttl ? ttl.grace() : null;
+    return withLifetime(new Lifetime.Ttl(format("a time to live", time), grace));
   }
 
   /**
@@ -118,10 +92,10 @@ public final class Operation {
    * grace period keeps the current one.
    */
   public Operation grace(Duration time) {
-    if (item.ttl().isEmpty() || item.ttl().equals("keep")) {
+    if (!(item.lifetime() instanceof Lifetime.Ttl ttl)) {
       throw new IllegalArgumentException("a grace period extends a time to live; call ttl first");
     }
-    return withLifetime(item.ttl(), format("a grace period", time), "", "", null);
+    return withLifetime(new Lifetime.Ttl(ttl.time(), format("a grace period", time)));
   }
 
   /**
@@ -132,7 +106,7 @@ public final class Operation {
     if (item.kind() != Item.Kind.ADD) {
       throw new IllegalArgumentException("only an add takes ttlIfNew; use ttl");
     }
-    return withLifetime("", "", format("a time to live", time), "", null);
+    return withLifetime(new Lifetime.TtlIfNew(format("a time to live", time)));
   }
 
   private static String format(String subject, Duration time) {
@@ -150,7 +124,7 @@ public final class Operation {
    * the key is absent or has expired, the write fails with a {@link ConditionFailedException}.
    */
   public Operation keepTtl() {
-    return withLifetime("keep", "", "", "", null);
+    return withLifetime(new Lifetime.Keep());
   }
 
   /**
@@ -176,7 +150,7 @@ public final class Operation {
       throw new IllegalArgumentException(
           "only a put or an add takes a lease, whose key is not empty");
     }
-    return withLifetime("", "", "", leaseKey, ended);
+    return withLifetime(new Lifetime.Leased(leaseKey, ended));
   }
 
   /**
@@ -184,12 +158,12 @@ public final class Operation {
    * methods that begin with {@code if}.
    */
   public Operation ifMatch(Revision revision) {
-    return withCondition(revision.toString(), false, null);
+    return withCondition(new Precondition.Matches(revision.toString()));
   }
 
   /** Applies only if the key exists, with any value. See {@link #ifMatch}. */
   public Operation ifPresent() {
-    return withCondition(Item.ANY, false, null);
+    return withCondition(new Precondition.Matches(Item.ANY));
   }
 
   /**
@@ -197,7 +171,7 @@ public final class Operation {
    * #ifMatch}.
    */
   public Operation ifAbsent() {
-    return withCondition("", true, null);
+    return withCondition(new Precondition.Absent());
   }
 
   /** Applies only if the key has this text, as UTF-8. See {@link #ifValue(byte[])}. */
@@ -211,7 +185,7 @@ public final class Operation {
       throw new IllegalArgumentException(
           "a renewal takes no ifValue; put the same value with a new ttl instead");
     }
-    return withCondition("", false, expected.clone());
+    return withCondition(new Precondition.HasValue(expected.clone()));
   }
 
   /** What a read finds after this put or delete. */
@@ -223,19 +197,12 @@ public final class Operation {
 
   /** One write with the effect of an earlier one followed by this one. */
   Operation replacing(Operation earlier) {
-    if (item.ttl().equals("keep") && earlier.item.kind() == Item.Kind.DELETE) {
+    if (item.keepsTtl() && earlier.item.kind() == Item.Kind.DELETE) {
       throw new IllegalArgumentException(
           "the transaction has deleted "
               + item.key()
               + ", so there is no time to live to keep; use ttl");
     }
-    return item.ttl().equals("keep")
-        ? withLifetime(
-            earlier.item.ttl(),
-            earlier.item.grace(),
-            "",
-            earlier.item.lease(),
-            earlier.item.leaseEnded())
-        : this;
+    return item.keepsTtl() ? withLifetime(earlier.item.lifetime()) : this;
   }
 }

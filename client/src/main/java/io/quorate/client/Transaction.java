@@ -162,7 +162,7 @@ public final class Transaction {
       Operation operation = batch.get(failed.index());
       String key = operation.item.key();
       boolean hasNothingToKeep =
-          operation.item.ttl().equals("keep") && !operation.item.failsForGood();
+          operation.item.keepsTtl() && !operation.item.failsForGood();
       if (!failed.isLeaseMissing() && !hasNothingToKeep) {
         throw new ConflictException(
             key,

@@ -11,33 +11,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@code Operation} consists of, and its encoding in a request. Texts are as the API takes
- * them, and empty for none.
+ * What an {@code Operation} consists of, and its encoding in a request.
  *
  * @param value for an add, the amount in decimal
- * @param grace empty unless {@code ttl} is a duration
- * @param match the revision that the key must have, or {@link #ANY}
- * @param lease the key of the lease
- * @param leaseEnded null unless the lease was given as a {@code Lease}
- * @param expected the value that the key must have; null for no such condition
  */
 @SuppressWarnings("ArrayRecordComponent") // sent, never compared
 public record Item(
     Kind kind,
     String key,
     byte[] value,
-    String ttl,
-    String grace,
-    String match,
-    boolean absent,
-    String lease,
-    @Nullable BooleanSupplier leaseEnded,
-    byte @Nullable [] expected,
-    String ttlIfNew) {
+    @Nullable Lifetime lifetime,
+    @Nullable Precondition condition) {
   private static final JsonFactory JSON = new WeakBuffersFactory();
   public static final String ANY = "*";
 
@@ -59,6 +48,24 @@ public record Item(
     GET
   }
 
+  /** An item with neither a lifetime nor a condition. */
+  public Item(Kind kind, String key, byte[] value) {
+    this(kind, key, value, null, null);
+  }
+
+  /** An item that also has no value. */
+  public Item(Kind kind, String key) {
+    this(kind, key, new byte[0]);
+  }
+
+  public Item withLifetime(@Nullable Lifetime other) {
+    return new Item(kind, key, value, other, condition);
+  }
+
+  public Item withCondition(Precondition other) {
+    return new Item(kind, key, value, lifetime, other);
+  }
+
   /**
    * What ordering and retries need to know about the items of a JSON batch; none if it is
    * malformed.
@@ -75,18 +82,8 @@ public record Item(
           case "get" -> Kind.GET;
           default -> Kind.PUT;
         };
-    return new Item(
-        kind,
-        item.getString("key", ""),
-        new byte[0],
-        "",
-        "",
-        item.getString("if_match", ANY),
-        false,
-        "",
-        null,
-        null,
-        "");
+    return new Item(kind, item.getString("key", ""))
+        .withCondition(new Precondition.Matches(item.getString("if_match", ANY)));
   }
 
   /** Whether the operation gets a version. */
@@ -95,21 +92,26 @@ public record Item(
   }
 
   public boolean hasCondition() {
-    return absent || !match.isEmpty() || expected != null;
+    return condition != null;
   }
 
   boolean hasLease() {
-    return !lease.isEmpty();
+    return lifetime instanceof Lifetime.Leased;
   }
 
   /** Whether the name of the lease may now be that of a successor. */
   boolean hasEndedLease() {
-    return leaseEnded != null && leaseEnded.getAsBoolean();
+    BooleanSupplier ended = lifetime instanceof Lifetime.Leased lease ? lease.ended() : null;
+    return ended != null && ended.getAsBoolean();
+  }
+
+  public boolean keepsTtl() {
+    return lifetime instanceof Lifetime.Keep;
   }
 
   /** Whether the operation depends on the current state of its key. */
   boolean isConditional() {
-    return hasCondition() || ttl.equals("keep") || hasLease() || kind == Kind.ADD;
+    return hasCondition() || keepsTtl() || hasLease() || kind == Kind.ADD;
   }
 
   /** Whether a list of writes takes the operation. Its key is then known to be valid. */
@@ -139,7 +141,7 @@ public record Item(
 
   /** Whether the condition can never hold again once it has failed. */
   public boolean failsForGood() {
-    return !match.isEmpty() && !match.equals(ANY);
+    return condition instanceof Precondition.Matches match && !match.revision().equals(ANY);
   }
 
   public Request toRequest() {
@@ -147,23 +149,22 @@ public record Item(
       throw new IllegalArgumentException("a check or get writes nothing; pass it to execute");
     }
     // An expected value can be too long for a query.
-    if (kind == Kind.ADD || expected != null) {
+    if (kind == Kind.ADD || condition instanceof Precondition.HasValue) {
       return toRequest(List.of(this));
     }
     Request request = Request.ofKey(kind.name(), key).withBody(value);
-    if (!ttl.isEmpty()) {
-      request = request.withParameter("ttl", ttl);
+    if (lifetime != null) {
+      for (Map.Entry<String, String> field : lifetime.fields()) {
+        request = request.withParameter(field.getKey(), field.getValue());
+      }
     }
-    if (!grace.isEmpty()) {
-      request = request.withParameter("grace", grace);
+    if (condition instanceof Precondition.Matches match) {
+      String revision = match.revision();
+      return request.withHeader("If-Match", revision.equals(ANY) ? ANY : '"' + revision + '"');
     }
-    if (!lease.isEmpty()) {
-      request = request.withParameter("lease", lease);
-    }
-    if (!match.isEmpty()) {
-      request = request.withHeader("If-Match", match.equals(ANY) ? ANY : '"' + match + '"');
-    }
-    return absent ? request.withHeader("If-None-Match", ANY) : request;
+    return condition instanceof Precondition.Absent
+        ? request.withHeader("If-None-Match", ANY)
+        : request;
   }
 
   /** The size of a batch of these items. */
@@ -212,26 +213,17 @@ public record Item(
       json.writeFieldName("amount");
       json.writeNumber(new String(value, StandardCharsets.US_ASCII));
     }
-    if (!ttl.isEmpty()) {
-      json.writeStringField("ttl", ttl);
+    if (lifetime != null) {
+      for (Map.Entry<String, String> field : lifetime.fields()) {
+        json.writeStringField(field.getKey(), field.getValue());
+      }
     }
-    if (!ttlIfNew.isEmpty()) {
-      json.writeStringField("ttl_if_new", ttlIfNew);
-    }
-    if (expected != null) {
-      writeBase64(json, "if_value_base64", expected);
-    }
-    if (!grace.isEmpty()) {
-      json.writeStringField("grace", grace);
-    }
-    if (!lease.isEmpty()) {
-      json.writeStringField("lease", lease);
-    }
-    if (!match.isEmpty()) {
-      json.writeStringField("if_match", match);
-    }
-    if (absent) {
+    if (condition instanceof Precondition.Matches match) {
+      json.writeStringField("if_match", match.revision());
+    } else if (condition instanceof Precondition.Absent) {
       json.writeStringField("if_none_match", ANY);
+    } else if (condition instanceof Precondition.HasValue expected) {
+      writeBase64(json, "if_value_base64", expected.value());
     }
     json.writeEndObject();
   }
