@@ -74,7 +74,7 @@ final class ComposeTargetTest {
 
   private void installCompose(String config) throws IOException {
     Path docker = programs.resolve("docker");
-    Files.writeString(docker, "#!/bin/sh\n[ \"$2\" != version ] || exit 0\n" + config + "\n");
+    Files.writeString(docker, "#!/bin/sh\n[ \"$2\" != version ] || exec echo 2.6.1\n" + config + "\n");
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
   }
 
@@ -270,11 +270,11 @@ final class ComposeTargetTest {
   }
 
   @Test
-  void fileThatComposeRejectsGetsItsErrorAndNoTargetFile() throws Exception {
+  void fileThatComposeRejectsGetsItsErrorAndVersionAndNoTargetFile() throws Exception {
     Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
     installCompose("echo 'unknown key portz' >&2; exit 1");
     assertThat(run()).isEqualTo(ExitStatus.BAD_USAGE);
-    assertThat(printed).contains("Compose rejects the file", "unknown key portz");
+    assertThat(printed).contains("Compose 2.6.1 rejects the file", "unknown key portz");
     assertThat(directory.resolve(TargetDraft.TARGET)).doesNotExist();
   }
 

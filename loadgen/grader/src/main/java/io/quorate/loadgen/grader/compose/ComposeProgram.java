@@ -49,6 +49,12 @@ public record ComposeProgram(List<String> words, Map<String, String> environment
         Stream.concat(words.stream(), Stream.of(arguments)).toList(), environment);
   }
 
+  /** Such as "Compose 2.38.2", or only "Compose" if the program prints no version. */
+  String nameWithVersion() {
+    Result version = with("version", "--short").run();
+    return version.succeeded() ? ("Compose " + version.output()).strip() : "Compose";
+  }
+
   /** The files merged, with these variables substituted. */
   Result config(List<Path> files, Map<String, String> variables) {
     ComposeProgram program = new ComposeProgram(words, variables);

@@ -150,9 +150,9 @@ public final class ComposeProject {
       return result.output();
     }
     String cause =
-        ComposeAge.explain(compose, files, result.output())
-            .map(tooOld -> tooOld + ". That is no fault of the store")
-            .orElse("Compose rejects the file; correct it: " + lastLine(result.output()));
+        compose.nameWithVersion()
+            + " rejects the file; correct the file or upgrade Compose: "
+            + lastLine(result.output());
     boolean isQuoted = cause.endsWith(result.output().strip());
     throw CommandException.badUsage(isQuoted ? cause : cause + "\n" + result.output());
   }
