@@ -199,7 +199,7 @@ public record Headline(String sentence, @Nullable String warning) {
     String part =
         Math.round(explained / 10) >= Math.round(cost / 10)
             ? "all of it"
-            : Numbers.briefMs(explained) + " of it";
+            : Numbers.briefMs(explained) + " ms of it";
     return new Headline(sentence + "; the injected delay explains " + part + ".", null);
   }
 

@@ -43,7 +43,7 @@ final class HeadlineTest {
   void sentenceStatesWhatTheDelayExplains() {
     assertThat(of(true, 400, 630, 860, 1090, 1320).lines())
         .containsExactly(
-            "Each further follower costs about 0.23 ms at the median (0.22 to 0.24 ms); the injected delay explains 0.20 of it.");
+            "Each further follower costs about 0.23 ms at the median (0.22 to 0.24 ms); the injected delay explains 0.20 ms of it.");
     assertThat(of(true, 400, 600, 800, 1000, 1200).sentence()).endsWith("explains all of it.");
     assertThat(of(false, 400, 430, 460, 490, 520).lines())
         .containsExactly(
