@@ -4,6 +4,7 @@ import io.quorate.charts.Timeline;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.grader.verdict.Evidence;
 import io.quorate.loadgen.grader.verdict.KeyLog;
+import io.quorate.loadgen.grader.verdict.Probe;
 import io.quorate.loadgen.grader.verdict.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,9 +179,12 @@ final class History {
   /** The followers that respond without a confirmed write, if they leave it short of its quorum. */
   List<StoreNode> shortfall(Result result) throws TargetException {
     List<StoreNode> lacking = lacking(result.key(), result.write().value(), store.followers());
-    return store.file.topology().followers() - lacking.size() < store.quorum()
-        ? lacking
-        : List.of();
+    return isShort(lacking) ? lacking : List.of();
+  }
+
+  /** Whether fewer than w followers have a write that these lack. */
+  boolean isShort(List<StoreNode> lacking) {
+    return Probe.leavesShort(lacking, store.file.topology().followers(), store.quorum());
   }
 
   /** Those of the nodes that respond with another value. Null stands for a missing key. */

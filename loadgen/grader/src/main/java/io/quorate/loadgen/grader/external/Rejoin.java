@@ -160,7 +160,7 @@ final class Rejoin {
     List<StoreNode> lacking = history.shortfall(result);
     Deadline deadline = Deadline.after(store.file.settle);
     boolean last = false;
-    while (isShort(lacking) && !last) {
+    while (history.isShort(lacking) && !last) {
       if (isKnownFault(result, lacking)) {
         return;
       }
@@ -171,7 +171,7 @@ final class Rejoin {
           history.read(List.of(store.leader()), List.of(key)).nodes().get(Snapshot.LEADER);
       lacking = leader == null ? List.of() : history.lacking(key, leader.get(key), lacking);
     }
-    if (!isShort(lacking)) {
+    if (!history.isShort(lacking)) {
       return;
     }
     Snapshot state = history.read(store.nodes(), List.of(key));
@@ -186,11 +186,6 @@ final class Rejoin {
     } else {
       evidence.addLostAfterRestart(store.quorum(), outage.name(), key, state, history.log);
     }
-  }
-
-  /** Whether fewer than w followers have a write that these lack. */
-  private boolean isShort(List<StoreNode> lacking) {
-    return store.file.topology().followers() - lacking.size() < store.quorum();
   }
 
   private boolean isKnownFault(History.Result result, List<StoreNode> lacking) {

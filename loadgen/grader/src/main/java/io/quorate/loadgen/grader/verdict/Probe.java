@@ -26,6 +26,11 @@ public record Probe(
 
   /** Whether too few followers had the write, even if all that could not be read had it. */
   boolean isShort(int followers) {
+    return leavesShort(lacking, followers, quorum);
+  }
+
+  /** Whether the followers that lack a write leave too few others for its quorum. */
+  public static boolean leavesShort(List<?> lacking, int followers, int quorum) {
     return followers - lacking.size() < quorum;
   }
 

@@ -242,6 +242,13 @@ final class ProbeChecksTest {
   }
 
   @Test
+  void writeIsShortOnlyIfTheOtherFollowersAreFewerThanItsQuorum() {
+    assertThat(Probe.leavesShort(List.of("a", "b"), 5, 3)).isFalse();
+    assertThat(Probe.leavesShort(List.of("a", "b"), 5, 4)).isTrue();
+    assertThat(Probe.leavesShort(List.of(), 5, 5)).isFalse();
+  }
+
+  @Test
   void wrongDelayInTheFileIsNoMistakeOfTheStore() {
     for (double declaredMs : new double[] {100, 330, 600, 2_000, 10_000}) {
       assertThat(
