@@ -116,9 +116,9 @@ final class StudentWorkIT {
    */
   private void threeHoursFitAnAttachment() {
     RecordingSize first = recordingSize();
-    // Each download records the timeline once more, so the test does not poll.
+    // Downloads must not enlarge the recording, so polling is part of the test.
     Eventually.asserted(
-        () -> assertThat(System.nanoTime() - first.readNanos()).isGreaterThan(15_000_000_000L));
+        () -> assertThat(recordingSize().millis() - first.millis()).isGreaterThan(15_000));
     RecordingSize last = recordingSize();
     double bytesPerMilli = (last.bytes() - first.bytes()) / (last.millis() - first.millis());
     assertThat(bytesPerMilli * Duration.ofHours(3).toMillis())
@@ -126,7 +126,7 @@ final class StudentWorkIT {
         .isLessThan(MAX_ATTACHMENT_BYTES);
   }
 
-  private record RecordingSize(double bytes, double millis, long readNanos) {}
+  private record RecordingSize(double bytes, double millis) {}
 
   private RecordingSize recordingSize() {
     String script =
@@ -137,7 +137,7 @@ final class StudentWorkIT {
         """;
     String[] figures = browser.evaluate(script).split(" ", -1);
     return new RecordingSize(
-        Double.parseDouble(figures[0]), Double.parseDouble(figures[1]), System.nanoTime());
+        Double.parseDouble(figures[0]), Double.parseDouble(figures[1]));
   }
 
   private void anotherExerciseOffersAReset() throws IOException {

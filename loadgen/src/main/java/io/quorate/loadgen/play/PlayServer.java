@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,11 +126,10 @@ final class PlayServer implements AutoCloseable {
             playground.nodes().stream().map(node -> node.url().port()).sorted().toList();
         respond(exchange, OK, "text/markdown; charset=utf-8", PageFiles.labSheet(ports));
       } else if (path.equals("/play/session.html")) {
-        updateRecording();
         exchange
             .getResponseHeaders()
             .set("content-disposition", "attachment; filename=\"quorate-session.html\"");
-        respond(exchange, OK, TYPES.getOrDefault("html", ""), log.html());
+        respond(exchange, OK, TYPES.getOrDefault("html", ""), log.html(latestEvents()));
       } else if (path.equals("/play/changes")) {
         respond(exchange, OK, "text/plain; charset=utf-8", reset.changes());
       } else if (path.startsWith("/play/")) {
@@ -211,15 +211,23 @@ final class PlayServer implements AutoCloseable {
     }
   }
 
+  /** The pages poll more often than the recorder, so a student may have seen later events. */
   private void beforeReset() {
-    updateRecording();
+    publish();
+    timelineRecorder.poll();
     log.attempts().beginReset();
   }
 
-  /** The pages poll more often than the recorder, so a student may have seen later events. */
-  private void updateRecording() {
-    publish();
-    timelineRecorder.poll();
+  /** What a student may have seen since the recorder's last poll. */
+  private Map<String, String> latestEvents() {
+    Map<String, String> byKind = new HashMap<>();
+    timelineRecorder.latest().ifPresent(json -> byKind.put("events", json));
+    byKind.put("play", playEvent());
+    return byKind;
+  }
+
+  private String playEvent() {
+    return PlayEvent.json(playground, verdict.get(), reset.progress());
   }
 
   /** The node that knows most about the leader, or else any running one. */
@@ -265,7 +273,7 @@ final class PlayServer implements AutoCloseable {
 
   /** Publishes the node states and the checker's verdict to all pages. */
   void publish() {
-    String json = PlayEvent.json(playground, verdict.get(), reset.progress());
+    String json = playEvent();
     log.add("play", json);
     plays.send(json);
   }

@@ -88,17 +88,21 @@ final class SessionLog {
   synchronized void add(String kind, String json) {
     long millis = nowMillis();
     if (millis - fromMillis >= PART_MILLIS) {
-      parts.add(pack());
+      parts.add(pack(events, endMillis));
       expirePartsBefore(millis - KEPT_MILLIS);
       events.clear();
       fromMillis = millis;
     }
+    events.add(encode(millis, kind, json));
+    endMillis = millis;
+  }
+
+  private static String encode(long millis, String kind, String json) {
     JsonNode event = Json.parse(json.getBytes(StandardCharsets.UTF_8));
     if (kind.equals("figures")) {
       shrinkFigures(event);
     }
-    events.add(Json.compact(List.of(millis, kind, event)));
-    endMillis = millis;
+    return Json.compact(List.of(millis, kind, event));
   }
 
   private void expirePartsBefore(long millis) {
@@ -134,24 +138,33 @@ final class SessionLog {
     }
   }
 
-  private Part pack() {
+  private Part pack(List<String> encoded, long toMillis) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream gzip = new GZIPOutputStream(packed)) {
-      gzip.write(("[" + String.join(",", events) + "]").getBytes(StandardCharsets.UTF_8));
+      gzip.write(("[" + String.join(",", encoded) + "]").getBytes(StandardCharsets.UTF_8));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
     return new Part(
-        fromMillis, endMillis, Base64.getEncoder().encodeToString(packed.toByteArray()));
+        fromMillis, toMillis, Base64.getEncoder().encodeToString(packed.toByteArray()));
   }
 
-  synchronized String recording() {
+  /**
+   * The recording until now.
+   *
+   * @param latest events by kind that end this copy. The log does not keep them, because every
+   *     download would otherwise enlarge all later ones.
+   */
+  synchronized String recording(Map<String, String> latest) {
+    long millis = nowMillis();
+    List<String> last = new ArrayList<>(events);
+    latest.forEach((kind, json) -> last.add(encode(millis, kind, json)));
     List<Part> all = new ArrayList<>(parts);
-    all.add(pack());
+    all.add(pack(last, millis));
     return Json.compact(
         Map.of(
             "endMs",
-            endMillis,
+            millis,
             "parts",
             describe(all),
             "olderParts",
@@ -178,8 +191,10 @@ final class SessionLog {
   /**
    * A self-contained page with styles, scripts and the recording. The browser puts the student's
    * predictions, and the charts that it derives from the recording, in place of the comment.
+   *
+   * @param latest see {@link #recording}
    */
-  String html() {
+  String html(Map<String, String> latest) {
     return PageFiles.text("index.html")
         .replaceAll("<(link|script) .*\n", "")
         .replace(
@@ -191,7 +206,7 @@ final class SessionLog {
         .replace(
             "</main>",
             "</main>\n<script type=\"application/json\" id=\"recording\">"
-                + recording()
+                + recording(latest)
                 + "</script>\n"
                 + ReplayModules.html());
   }

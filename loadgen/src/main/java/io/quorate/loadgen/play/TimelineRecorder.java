@@ -43,17 +43,23 @@ final class TimelineRecorder implements Runnable {
 
   /** Records the latest events now. Any thread may call this. */
   void poll() {
-    node.get().ifPresent(this::poll);
+    latest().ifPresent(json -> log.add("events", json));
   }
 
-  private void poll(NodeUrl url) {
+  /** The latest events as JSON, which this does not record; empty if no node responds. */
+  Optional<String> latest() {
+    return node.get().flatMap(this::read);
+  }
+
+  private Optional<String> read(NodeUrl url) {
     try {
       Response response = transport.send(url, RECENT_EVENTS, TIMEOUT);
-      if (response.status() == HttpURLConnection.HTTP_OK) {
-        log.add("events", response.text());
-      }
+      return response.status() == HttpURLConnection.HTTP_OK
+          ? Optional.of(response.text())
+          : Optional.empty();
     } catch (IOException noResponse) {
       // The node was killed or paused. The next poll uses another one.
+      return Optional.empty();
     }
   }
 }

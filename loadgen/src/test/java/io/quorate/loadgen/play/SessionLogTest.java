@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,10 +26,20 @@ final class SessionLogTest {
   @Test
   void fileContainsTheEventsAndReferencesNoOtherFile() throws IOException {
     log.add("play", "{\"text\":\"</script><b>\"}");
-    String html = log.html();
-    assertThat(html).contains(log.recording(), "showPlayer").doesNotContain("=\"page/");
+    String html = log.html(Map.of());
+    assertThat(html).contains(log.recording(Map.of()), "showPlayer").doesNotContain("=\"page/");
     assertThat(html.split("</script>", -1)).as("scripts").hasSize(4);
     assertThat(firstEvents()).isEqualTo("[[0,\"play\",{\"text\":\"</script><b>\"}]]");
+  }
+
+  @Test
+  void downloadEndsWithTheLatestEventsAndLeavesNoTraceInLaterOnes() throws IOException {
+    log.add("play", "{}");
+    nanos = Duration.ofSeconds(1).toNanos();
+    JsonNode first = Json.parse(log.recording(Map.of("events", "1")).getBytes(UTF_8));
+    assertThat(first.path("endMs").asLong()).isEqualTo(1_000);
+    assertThat(eventsOf(first.at("/parts/0"))).isEqualTo("[[0,\"play\",{}],[1000,\"events\",1]]");
+    assertThat(firstEvents()).isEqualTo("[[0,\"play\",{}]]");
   }
 
   @Test
@@ -46,7 +57,7 @@ final class SessionLogTest {
     recordUntil(Duration.ofMinutes(10));
     log.attempts().recordAction();
     recordUntil(Duration.ofHours(4));
-    JsonNode older = Json.parse(log.recording().getBytes(UTF_8)).path("olderParts");
+    JsonNode older = Json.parse(log.recording(Map.of()).getBytes(UTF_8)).path("olderParts");
     assertThat(older.findValuesAsText("fromMs")).containsExactly("540000", "600000");
   }
 
@@ -85,11 +96,15 @@ final class SessionLogTest {
   }
 
   private JsonNode firstPart() {
-    return Json.parse(log.recording().getBytes(UTF_8)).path("parts").path(0);
+    return Json.parse(log.recording(Map.of()).getBytes(UTF_8)).path("parts").path(0);
   }
 
   private String firstEvents() throws IOException {
-    byte[] packed = Base64.getDecoder().decode(firstPart().path("gzip").asText());
+    return eventsOf(firstPart());
+  }
+
+  private static String eventsOf(JsonNode part) throws IOException {
+    byte[] packed = Base64.getDecoder().decode(part.path("gzip").asText());
     try (InputStream events = new GZIPInputStream(new ByteArrayInputStream(packed))) {
       return new String(events.readAllBytes(), UTF_8);
     }
