@@ -8,7 +8,7 @@ import io.quorate.command.CommandException;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.engine.client.CommandContext;
 import io.quorate.loadgen.engine.client.HttpClient;
-import io.quorate.loadgen.engine.client.NodeStatus;
+import io.quorate.charts.json.Json;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.client.StatusReader;
 import io.quorate.loadgen.engine.client.StopSignal;
@@ -50,7 +50,7 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
 
   static {
     // Loads the parser, which would otherwise happen during a measurement.
-    NodeStatus.of(new byte[] {'{', '}'});
+    Json.parse(new byte[] {'{', '}'});
   }
 
   /** The same bench, whose nodes get these Java options for their heap. */

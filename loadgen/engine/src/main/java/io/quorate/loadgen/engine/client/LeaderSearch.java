@@ -112,7 +112,7 @@ public final class LeaderSearch {
       return null;
     }
     if (node.isServingLeader()) {
-      NodeStatus status = NodeStatus.of(node.response().body());
+      NodeStatus status = NodeStatus.of(node);
       return status == null ? null : new Found(node.url(), status);
     }
     NodeStatus forwarded =

@@ -34,7 +34,7 @@ public final class StatusReader {
     if (!response.arrived()) {
       throw CommandException.failed(node + " does not respond: " + response.describe());
     }
-    NodeStatus status = response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
+    NodeStatus status = NodeStatus.of(node, response);
     if (status == null || !status.isLeader()) {
       throw CommandException.failed(node + " is not a leader: " + response.describe());
     }
@@ -60,7 +60,7 @@ public final class StatusReader {
             node,
             Request.get(ofLeader ? "/v1/status?leader=true&timeout=1s" : "/v1/status"),
             RESPONSE_TIMEOUT);
-    return response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
+    return NodeStatus.of(node, response);
   }
 
   /**

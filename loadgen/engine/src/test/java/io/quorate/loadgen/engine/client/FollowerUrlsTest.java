@@ -1,6 +1,5 @@
 package io.quorate.loadgen.engine.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.NodeUrl;
@@ -45,7 +44,7 @@ final class FollowerUrlsTest {
             .replace("C_IN", secondInside.toString())
             .replace("B_OUT", firstAdvertised.toString())
             .replace("C_OUT", secondAdvertised.toString());
-    NodeStatus status = Objects.requireNonNull(NodeStatus.of(json.getBytes(UTF_8)));
+    NodeStatus status = Objects.requireNonNull(NodeStatusTest.read(json));
     return FollowerUrls.find(client, new LeaderSearch.Found(leader.url(), status), List.of(given));
   }
 

@@ -69,7 +69,8 @@ final class NodeStatusTest {
     assertThat(read(LEADER.replace(valid, invalid))).isNull();
   }
 
-  private static @Nullable NodeStatus read(String body) {
-    return NodeStatus.of(body.getBytes(StandardCharsets.UTF_8));
+  static @Nullable NodeStatus read(String body) {
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    return NodeStatus.of(new NodeUrl("a", 1), new Response(Response.OK, null, bytes, 0, 0, null));
   }
 }

@@ -62,7 +62,7 @@ final class ReportedFollowersTest {
         """
             .replace("FIRST", first.toString())
             .replace("SECOND", second.toString());
-    return Objects.requireNonNull(NodeStatus.of(json.getBytes(UTF_8)));
+    return Objects.requireNonNull(NodeStatusTest.read(json));
   }
 
   @Test

@@ -134,7 +134,7 @@ public final class ReplicaVerifier {
     for (int node = 0; node < nodes.size(); node++) {
       NodeUrl url = nodes.get(node);
       Response response = pending.get(node).join();
-      NodeStatus status = response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
+      NodeStatus status = NodeStatus.of(url, response);
       if (status == null) {
         problem(url + ": cannot identify the node: " + response.describe());
         continue;
