@@ -161,8 +161,7 @@ public final class Transaction {
     } catch (ConditionFailedException failed) {
       Operation operation = batch.get(failed.index());
       String key = operation.item.key();
-      boolean hasNothingToKeep =
-          operation.item.keepsTtl() && !operation.item.failsForGood();
+      boolean hasNothingToKeep = operation.item.keepsTtl() && !operation.item.failsForGood();
       if (!failed.isLeaseMissing() && !hasNothingToKeep) {
         throw new ConflictException(
             key,

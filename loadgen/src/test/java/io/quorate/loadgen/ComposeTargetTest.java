@@ -74,7 +74,8 @@ final class ComposeTargetTest {
 
   private void installCompose(String config) throws IOException {
     Path docker = programs.resolve("docker");
-    Files.writeString(docker, "#!/bin/sh\n[ \"$2\" != version ] || exec echo 2.6.1\n" + config + "\n");
+    Files.writeString(
+        docker, "#!/bin/sh\n[ \"$2\" != version ] || exec echo 2.6.1\n" + config + "\n");
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
   }
 

@@ -2,13 +2,13 @@ package io.quorate.bench.tools;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.charts.json.Json;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.engine.client.CommandContext;
 import io.quorate.loadgen.engine.client.HttpClient;
-import io.quorate.charts.json.Json;
 import io.quorate.loadgen.engine.client.Response;
 import io.quorate.loadgen.engine.client.StatusReader;
 import io.quorate.loadgen.engine.client.StopSignal;

@@ -21,10 +21,8 @@ final class WireTest {
 
   @Test
   void valkeyWriteWaitsForItsReplicas() {
-    assertThat(new ValkeyWire(1, 3).write("key", "value"))
-        .asString(US_ASCII)
-        .isEqualTo(
-            "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n"
-                + "*3\r\n$4\r\nWAIT\r\n$1\r\n3\r\n$4\r\n5000\r\n");
+    String set = "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n";
+    String wait = "*3\r\n$4\r\nWAIT\r\n$1\r\n3\r\n$4\r\n5000\r\n";
+    assertThat(new ValkeyWire(1, 3).write("key", "value")).asString(US_ASCII).isEqualTo(set + wait);
   }
 }

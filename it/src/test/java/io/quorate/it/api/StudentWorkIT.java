@@ -136,8 +136,7 @@ final class StudentWorkIT {
           .then(json => `${json.length} ${JSON.parse(json).endMs}`)
         """;
     String[] figures = browser.evaluate(script).split(" ", -1);
-    return new RecordingSize(
-        Double.parseDouble(figures[0]), Double.parseDouble(figures[1]));
+    return new RecordingSize(Double.parseDouble(figures[0]), Double.parseDouble(figures[1]));
   }
 
   private void anotherExerciseOffersAReset() throws IOException {

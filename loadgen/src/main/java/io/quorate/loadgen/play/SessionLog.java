@@ -145,8 +145,7 @@ final class SessionLog {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return new Part(
-        fromMillis, toMillis, Base64.getEncoder().encodeToString(packed.toByteArray()));
+    return new Part(fromMillis, toMillis, Base64.getEncoder().encodeToString(packed.toByteArray()));
   }
 
   /**

@@ -136,7 +136,9 @@ public record NodeStatus(
 
   /** This node's zone, then that of each of these followers. */
   public List<String> zonesWith(List<Follower> others) {
-    return Stream.concat(Stream.of(report.status().getString("zone", "")), others.stream().map(Follower::zone)).toList();
+    return Stream.concat(
+            Stream.of(report.status().getString("zone", "")), others.stream().map(Follower::zone))
+        .toList();
   }
 
   /** Whether every streaming follower has acknowledged all writes through this version. */
