@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class EarlierReleasesIT {
 
   private static final String STEPS =
-      "upgrade all nodes to 2.0 first, or stop all nodes and start this release on the same"
-          + " directories";
+      "upgrade all nodes to 2.0 first, by way of 1.6 if they are older, or stop all nodes and start"
+          + " this release on the same directories";
 
   /** The newest release that cannot read the messages of this one. */
   private static final Release WITH_OTHER_FORMAT = Release.V1_2;
@@ -49,7 +49,7 @@ final class EarlierReleasesIT {
     Eventually.asserted(() -> assertThat(hasty.printedSinceStart()).contains(STEPS));
     assertThat(hasty.client().readiness().status()).isEqualTo(503);
 
-    restart(List.of(hasty), Release.V1_6);
+    restart(List.of(hasty), earlier == Release.V1_6 ? Releases.LAST : Release.V1_6);
     if (earlier != Release.V1_6) {
       cluster = Releases.changeAll(cluster, Release.V1_6);
     }

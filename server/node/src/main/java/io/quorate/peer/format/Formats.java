@@ -29,8 +29,8 @@ public record Formats(int oldest, int newest) {
 
   /** What to do about a node whose release is too old. */
   public static final String UPGRADE_STEPS =
-      "upgrade all nodes to 2.0 first, or stop all nodes and start this release on the same"
-          + " directories";
+      "upgrade all nodes to 2.0 first, by way of 1.6 if they are older, or stop all nodes and start"
+          + " this release on the same directories";
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";
