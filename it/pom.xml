@@ -19,6 +19,8 @@
     -->
     <tags.plain>smoke</tags.plain>
     <tags.tls>tls &amp; (smoke | (containers &amp; !soak))</tags.tls>
+    <!-- See WriteLoad. -->
+    <quorate.pacedLoad>true</quorate.pacedLoad>
     <skipPlain>false</skipPlain>
     <skipTls>true</skipTls>
   </properties>
@@ -216,6 +218,7 @@
           <systemPropertyVariables>
             <quorate.server.jar>${project.basedir}/../server/target/server.jar</quorate.server.jar>
             <quorate.loadgen.jar>${project.basedir}/../loadgen/target/loadgen.jar</quorate.loadgen.jar>
+            <quorate.pacedLoad>${quorate.pacedLoad}</quorate.pacedLoad>
             <quorate.version>${project.version}</quorate.version>
             <quorate.repository>${settings.localRepository}</quorate.repository>
             <quorate.bench.jar>${project.basedir}/../bench/target/bench.jar</quorate.bench.jar>
@@ -260,6 +263,7 @@
         </dependency>
       </dependencies>
       <properties>
+        <quorate.pacedLoad>false</quorate.pacedLoad>
         <tags.plain>!tls-only</tags.plain>
         <tags.tls>tls | (containers &amp; !swarm)</tags.tls>
         <skipTls>false</skipTls>

@@ -38,6 +38,7 @@ final class FollowerFaultsIT {
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history);
         ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
+      load.keepFullSpeed();
       load.awaitConfirmed(500);
       killed.kill();
       load.awaitConfirmed(500);

@@ -63,6 +63,7 @@ final class SnapshotIT {
     History history = new History();
     try (WriteLoad load = WriteLoad.start(leader, small, history);
         ReadLoad readers = ReadLoad.start(cluster, small, history)) {
+      load.keepFullSpeed();
       load.awaitConfirmed(50);
       paused.resume();
       cluster.awaitState(paused, "streaming");

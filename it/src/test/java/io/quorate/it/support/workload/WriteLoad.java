@@ -21,9 +21,9 @@ import java.util.concurrent.locks.LockSupport;
  * responses are kept, and recorded in a history. After a failed write, a client pauses briefly and
  * continues.
  *
- * <p>A load without a write count runs at full speed while a test waits for its writes, and for a
- * second afterwards, in which the test usually injects its fault. Otherwise its clients pause after
- * each write, and leave the CPU to the nodes that start or catch up.
+ * <p>Outside the soak, a load without a write count is paced. It runs at full speed while a test
+ * waits for its writes, and for a second afterwards, in which the test usually injects its fault.
+ * Otherwise its clients pause after each write, and leave the CPU to the nodes that start.
  */
 public final class WriteLoad implements AutoCloseable {
 
@@ -84,11 +84,13 @@ public final class WriteLoad implements AutoCloseable {
   private final Queue<Long> versions = new ConcurrentLinkedQueue<>();
   private final Queue<WriteResult> failures = new ConcurrentLinkedQueue<>();
   private final Map<String, Confirmed> newest = new ConcurrentHashMap<>();
+  private volatile boolean paced;
   private volatile long lastAwaitedNanos = System.nanoTime();
 
   private WriteLoad(RecordingWriter leader, Shape shape) {
     this.leader = leader;
     this.shape = shape;
+    paced = shape.writes() == Long.MAX_VALUE && Boolean.getBoolean("quorate.pacedLoad");
   }
 
   public static WriteLoad start(WriteTarget leader, Shape shape, History history) {
@@ -118,8 +120,7 @@ public final class WriteLoad implements AutoCloseable {
         String value = "write " + number + " of seed " + shape.seed();
         recordResult(key, leader.put(key, value, query), Optional.of(value));
       }
-      if (shape.writes() == Long.MAX_VALUE
-          && System.nanoTime() - lastAwaitedNanos > FULL_SPEED_NANOS) {
+      if (paced && System.nanoTime() - lastAwaitedNanos > FULL_SPEED_NANOS) {
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
@@ -158,6 +159,11 @@ public final class WriteLoad implements AutoCloseable {
     Map<String, Optional<VersionedValue>> result = new ConcurrentHashMap<>();
     newest.forEach((key, confirmed) -> result.put(key, confirmed.result()));
     return result;
+  }
+
+  /** For a test of races between a catch-up and new writes. */
+  public void keepFullSpeed() {
+    paced = false;
   }
 
   /** Waits for {@code more} further confirmed writes. */
