@@ -50,7 +50,7 @@ jobs:
         include:
           - name: mix-ups and log
             arguments: >-
-              test -pl server/storage -Dtest=MixUpSimulationTest,LogSimulationTest,CatchUpSimulationTest,SmallDiskSimulationTest
+              test -pl server/storage -Dtest=MixUpSimulationTest,LogSimulationTest,CatchUpSimulationTest,SmallDiskSimulationTest,FormatUpgradeTest
               -Dquorate.mixUpSeeds=5000 -Dquorate.logSeeds=20000
           - name: mutants
             arguments: test -pl server/storage -Dtest='*SimulationTest,RareMutantsTest' -Dquorate.mutant=all

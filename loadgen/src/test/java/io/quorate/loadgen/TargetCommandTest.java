@@ -165,7 +165,7 @@ final class TargetCommandTest {
     }
   }
 
-  @Tag("soak")
+  @Tag("slow")
   @Test
   void commandThatStopsNoFollowerAccusesNobody() throws Exception {
     TargetSweep sweep =
@@ -285,7 +285,7 @@ final class TargetCommandTest {
     }
   }
 
-  @Tag("soak")
+  @Tag("slow")
   @Test
   void storeThatRestartsByItselfIsNotAccused() throws Exception {
     store.restartsAt = 10;

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,7 +42,6 @@ final class GeneratedClientIT {
 
   @Test
   @Timeout(600)
-  @Tag("soak")
   void clientAcceptsNewFieldsAndNewValues(@TempDir Path folder) throws IOException {
     NodeHandle leader = nodes.processes(ClusterPlan.withDisks(2)).leader();
     String yaml = leader.client().request("/openapi.yaml").text();

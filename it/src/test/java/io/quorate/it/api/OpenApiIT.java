@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -376,7 +375,6 @@ final class OpenApiIT {
   }
 
   @Test
-  @Tag("soak")
   void validatorFindsWrongDescriptions() {
     NodeHandle leader = nodes.processes(ClusterPlan.of(0)).leader();
     String right = leader.client().request(DESCRIPTION).text();

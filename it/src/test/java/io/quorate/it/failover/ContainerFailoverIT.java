@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("tls-only")
 final class ContainerFailoverIT {
 
-  private static final int ROUNDS = Integer.getInteger("quorate.rounds", 3);
+  private static final int ROUNDS = Integer.getInteger("quorate.rounds", 4);
   private static final int WRITES_BEFORE = 50;
 
   /**

@@ -99,7 +99,7 @@ final class SimulationTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void clientThatRejoinsTheQueueIsCaught() {
     assertThatThrownBy(
             () ->

@@ -87,7 +87,7 @@ final class ConfidenceTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void intervalsThatIgnoreTheBlocksDoNot() {
     assertThat(covered(10, 5e4, true, Confidence::ofMean, 1_000)).isLessThan(120);
   }
