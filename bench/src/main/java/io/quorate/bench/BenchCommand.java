@@ -186,7 +186,7 @@ final class BenchCommand extends LoadCommand {
   private int timeFeatures(Terminal terminal) throws CommandException {
     if (queues || overload || quick || against != null || againstOptions != null) {
       throw CommandException.badUsage(
-          "--features takes no --queues, --overload, --quick, --against or" + " --against-options");
+          "--features takes no --queues, --overload, --quick, --against or --against-options");
     }
     Selection selection = Selection.parse(only);
     return run(

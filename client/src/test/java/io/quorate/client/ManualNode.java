@@ -51,8 +51,6 @@ final class ManualNode implements AutoCloseable {
   /** The headers of the status response. */
   volatile String statusFields = KEEP_ALIVE;
 
-  /** The fields of the status that report what the cluster accepts. */
-
   /** The status is sent once this has completed. */
   volatile CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
 

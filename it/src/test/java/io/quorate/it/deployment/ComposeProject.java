@@ -113,7 +113,8 @@ final class ComposeProject implements AutoCloseable {
     public FileVisitResult preVisitDirectory(Path from, BasicFileAttributes attributes)
         throws IOException {
       boolean report = ROOT.resolve("out").equals(from.getParent());
-      if (report || NOT_CLONED.contains(from.getFileName().toString())) {
+      boolean site = from.equals(ROOT.resolve("docs/site")); // it may be building
+      if (report || site || NOT_CLONED.contains(from.getFileName().toString())) {
         return FileVisitResult.SKIP_SUBTREE;
       }
       Files.createDirectories(into.resolve(ROOT.relativize(from)));
