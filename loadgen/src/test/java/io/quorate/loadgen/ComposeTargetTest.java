@@ -75,7 +75,7 @@ final class ComposeTargetTest {
   private void installCompose(String config) throws IOException {
     Path docker = programs.resolve("docker");
     Files.writeString(
-        docker, "#!/bin/sh\n[ \"$2\" != version ] || exec echo 2.6.1\n" + config + "\n");
+        docker, "#!/bin/sh\n[ \"$2\" != version ] || { echo 2.6.1; exit; }\n" + config + "\n");
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
   }
 
