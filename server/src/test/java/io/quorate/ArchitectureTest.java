@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -17,6 +18,8 @@ import io.quorate.core.health.HandoverReason;
 import io.quorate.core.queue.WaitingWrite;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState;
+import io.quorate.http.exchange.Request;
+import io.quorate.http.exchange.Router;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -73,6 +76,14 @@ final class ArchitectureTest {
                           "are not part of the core's surface",
                           type -> !SURFACE.contains(type.getPackageName())))
                   .and(not(belongToAnyOf(SURFACE_TYPES.toArray(Class<?>[]::new)))));
+
+  private static final Pattern GETS_PATH =
+      Pattern.compile("(Request|Route|RequestTarget)\\.(path|target)|HttpRequest\\.uri");
+
+  /** A switch on a text calls {@code equals}. */
+  private static final Pattern COMPARES_TEXT =
+      Pattern.compile(
+          "String\\.(equals.*|startsWith|endsWith|contains|.*[mM]atches)|(Set|List|Map)\\.contains.*|Pattern\\.matcher");
 
   /** From the top down. */
   private static final List<String> PACKAGES =
@@ -217,6 +228,43 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage("io.quorate.core.flow", "io.quorate.core.health")
         .check(SERVER);
+  }
+
+  @Test
+  void onlyTheRouterComparesPaths() {
+    assertThat(pathComparisons(SERVER.that(resideInAPackage("io.quorate.http.."))))
+        .isSubsetOf(Router.class.getName());
+  }
+
+  @Test
+  void comparisonOfAPathIsDetected() {
+    assertThat(pathComparisons(new ClassFileImporter().importClasses(PlantedComparison.class)))
+        .containsExactly(PlantedComparison.class.getName());
+  }
+
+  @SuppressWarnings("UnusedMethod") // read, not run
+  private static final class PlantedComparison {
+    boolean isStatus(Request request) {
+      return request.path().equals("/v1/status");
+    }
+  }
+
+  /** The classes with a method that gets a path, and also compares or looks up a text. */
+  private static List<String> pathComparisons(JavaClasses classes) {
+    return classes.stream()
+        .flatMap(type -> type.getCodeUnits().stream())
+        .filter(code -> calls(code, GETS_PATH) && calls(code, COMPARES_TEXT))
+        .map(code -> code.getOwner().getName())
+        .toList();
+  }
+
+  private static boolean calls(JavaCodeUnit code, Pattern method) {
+    return code.getMethodCallsFromSelf().stream()
+        .anyMatch(
+            call ->
+                method
+                    .matcher(call.getTargetOwner().getSimpleName() + "." + call.getName())
+                    .matches());
   }
 
   @Test

@@ -2,7 +2,8 @@ package io.quorate.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.exchange.RouteParameters;
+import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.http.exchange.Route;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -27,11 +28,13 @@ final class DescribedParametersTest {
   /** The names by method and path. */
   private static Map<String, Set<String>> declared() {
     Map<String, Set<String>> declared = new TreeMap<>();
-    for (RouteParameters route : RouteParameters.values()) {
-      String method = route.method().name().toLowerCase(Locale.ROOT);
-      declared.put(method + " " + route.path(), new TreeSet<>(route.names()));
-      if (method.equals("get")) {
-        declared.put("head " + route.path(), new TreeSet<>(route.names()));
+    for (Route route : Route.values()) {
+      if (!route.parameters().isEmpty()) {
+        for (HttpMethod method : route.methods()) {
+          declared.put(
+              method.name().toLowerCase(Locale.ROOT) + " " + route.path(),
+              new TreeSet<>(route.parameters()));
+        }
       }
     }
     return declared;
@@ -40,8 +43,7 @@ final class DescribedParametersTest {
   /** As {@link #declared}. A path ends before its template. */
   private static Map<String, Set<String>> described() throws IOException {
     Map<?, ?> description;
-    try (InputStream file =
-        RouteParameters.class.getResourceAsStream("/io/quorate/http/openapi.yaml")) {
+    try (InputStream file = Route.class.getResourceAsStream("/io/quorate/http/openapi.yaml")) {
       description = new Yaml().load(file);
     }
     Map<String, Set<String>> described = new TreeMap<>();

@@ -20,7 +20,7 @@ import io.quorate.command.JsonOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.Terminal;
 import io.quorate.command.TimeoutOption;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.time.Duration;
@@ -118,14 +118,14 @@ abstract class AdminCommand implements Subcommand {
     try {
       for (int i = 0; i < MAX_REDIRECTS; i++) {
         Response response =
-            transport.sendAnonymously(node, Request.get(Paths.STATUS), REDIRECT_TIMEOUT);
+            transport.sendAnonymously(node, Request.get(Route.STATUS.path()), REDIRECT_TIMEOUT);
         String location = response.header("Location");
         String absolute =
             location.startsWith("/") ? node.scheme() + node.authority() + location : location;
-        NodeUrl next = NodeUrl.parseWithPath(absolute.replace(Paths.STATUS, ""));
+        NodeUrl next = NodeUrl.parseWithPath(absolute.replace(Route.STATUS.path(), ""));
         if (next == null
             || (response.status() != 307 && response.status() != 308)
-            || !location.endsWith(Paths.STATUS)) {
+            || !location.endsWith(Route.STATUS.path())) {
           break;
         }
         if (transport.credentials().hasToken() && !isSameServer(node, next)) {

@@ -3,7 +3,7 @@ package io.quorate.admin;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,7 +36,8 @@ final class MembersCommand extends AdminCommand {
 
   @Override
   public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
-    Request request = Request.of(add == null && remove == null ? "GET" : "POST", Paths.MEMBERS);
+    Request request =
+        Request.of(add == null && remove == null ? "GET" : "POST", Route.MEMBERS.path());
     if (add != null) {
       request = request.withParameter("add", add);
     }

@@ -5,7 +5,7 @@ import io.quorate.client.http.Request;
 import io.quorate.command.ClusterOptions;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class PromoteCommand extends AdminCommand {
       throw CommandException.badUsage(
           "URL: got " + nodes.size() + " nodes; takes the URL of the one follower to promote");
     }
-    Request request = Request.of("POST", Paths.PROMOTE);
+    Request request = Request.of("POST", Route.PROMOTE.path());
     return sendTo(nodes.get(0), force ? request.withParameter("force", "true") : request, terminal);
   }
 }

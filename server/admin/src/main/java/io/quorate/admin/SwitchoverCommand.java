@@ -3,7 +3,7 @@ package io.quorate.admin;
 import io.quorate.client.http.Request;
 import io.quorate.command.CommandException;
 import io.quorate.command.Terminal;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class SwitchoverCommand extends AdminCommand {
       throw CommandException.badUsage(
           "'" + to + "' could be URL or TO; give both, or name the cluster with --url");
     }
-    Request request = Request.of("POST", Paths.SWITCHOVER).withParameter("to", to);
+    Request request = Request.of("POST", Route.SWITCHOVER.path()).withParameter("to", to);
     return sendToLeader(nodes(url, terminal), request, terminal);
   }
 }

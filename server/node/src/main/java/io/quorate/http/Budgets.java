@@ -17,7 +17,6 @@ import io.quorate.memory.MemoryUse;
 import io.quorate.memory.NodeMemory;
 import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Limits and counters shared by all connections of a node. They outlive a role change, because
@@ -56,7 +55,7 @@ record Budgets(
   /** The same for gathered reports, which take several times as much while they are merged. */
   private static final int REPORTS_HEAP_SHARE = 64;
 
-  static Budgets of(HttpOptions options, NodeMemory memory, @Nullable LeaderConnections toMembers) {
+  static Budgets of(HttpOptions options, NodeMemory memory, LeaderConnections toMembers) {
     // Fit two requests of maximum size, because a leader sends on several connections. What it
     // really sends is limited by its window, for which the memory's plan sets heap aside.
     long replication =

@@ -18,7 +18,6 @@ import io.quorate.http.request.BodyAggregationHandler;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.ExpectContinueHandler;
-import io.quorate.http.request.HeadValidationHandler;
 import io.quorate.http.request.ProgressReportHandler;
 import io.quorate.http.request.RequestDecoder;
 import io.quorate.http.wire.ConnectionLimit;
@@ -57,7 +56,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final ConnectionLimit connectionLimit;
   private final Map<EventLoop, TurnQueue> handshakes = new ConcurrentHashMap<>();
   private final Map<EventLoop, LoopTurns> turns = new ConcurrentHashMap<>();
-  private final HeadValidationHandler headValidation = new HeadValidationHandler();
+
   private final RoutingHandler routing;
   private final NodeLoad load;
   private final LoadLimitHandler loadLimit;
@@ -152,7 +151,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
 
     pipeline.addLast(decoder);
     pipeline.addLast(pipelining);
-    pipeline.addLast(headValidation);
+
     pipeline.addLast(routing);
     pipeline.addLast(accessCheck);
     if (!connectionLimit.accept(channel)) {

@@ -9,6 +9,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.local.LocalChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.audit.WriteAttribution;
@@ -29,6 +30,7 @@ import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -61,8 +63,7 @@ public final class HttpServer {
   private final CurrentRoutes currentRoutes = new CurrentRoutes();
   private final HttpChannelInitializer pipeline;
 
-  /** Null if clients are always redirected to the leader. */
-  private final @Nullable Forwarding forwarding;
+  private final Forwarding forwarding;
 
   /**
    * @param memory what the clients' requests, responses and connections may take
@@ -74,7 +75,7 @@ public final class HttpServer {
       HttpOptions options,
       NodeMemory memory,
       Credentials credentials,
-      @Nullable LeaderConnections toLeader,
+      LeaderConnections toLeader,
       boolean alwaysForward) {
     this.options = options;
     this.memory = memory;
@@ -91,14 +92,12 @@ public final class HttpServer {
             budgets.counts(),
             System::nanoTime);
     this.forwarding =
-        toLeader == null
-            ? null
-            : new Forwarding(
-                alwaysForward,
-                new ForwardQueues(
-                    toLeader, options.load(), pipeline.load(), pipeline.connectionLimit()),
-                Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
-                currentRoutes::dispatch);
+        new Forwarding(
+            alwaysForward,
+            new ForwardQueues(
+                toLeader, options.load(), pipeline.load(), pipeline.connectionLimit()),
+            Budgets.bodies(MemoryUse.FORWARDED_BODIES, options, memory),
+            currentRoutes::dispatch);
     memory.onOverdraft(new ConnectionEvictor(memory, connections)::evict);
   }
 
@@ -106,30 +105,27 @@ public final class HttpServer {
     return memory;
   }
 
-  /** Returns the routes of an unauthenticated node that redirects clients to the leader. */
+  /**
+   * Returns the routes of an unauthenticated node that redirects by default, and opens no socket.
+   */
   public static Routes routes(Replica replica, HttpOptions options) {
-    return routes(
-        replica,
-        options,
-        Credentials.UNSECURED,
-        Budgets.of(options, NodeMemory.unlimited(), null),
-        null);
+    var connections =
+        new LeaderConnections(
+            LocalChannel.class,
+            Credentials.UNSECURED,
+            List.of(),
+            options.timeouts().headNanos(),
+            1);
+    return new HttpServer(
+            options, NodeMemory.unlimited(), Credentials.UNSECURED, connections, false)
+        .routes(replica);
   }
 
-  private static Routes routes(
-      Replica replica,
-      HttpOptions options,
-      Credentials credentials,
-      Budgets budgets,
-      @Nullable Forwarding forwarding) {
+  private Routes routes(Replica replica) {
     if (replica instanceof LeaderReplica leader) {
       leader.observeWrites(new WriteAttribution(budgets.audit(), budgets.holders()));
-      return RouteTable.forLeader(leader, options, credentials, budgets, forwarding);
     }
-    if (replica instanceof FollowerReplica follower) {
-      return RouteTable.forFollower(follower, options, credentials, budgets, forwarding);
-    }
-    throw new IllegalArgumentException("neither leader nor follower: " + replica);
+    return new RouteTable(replica, options, credentials, budgets, forwarding).routes();
   }
 
   /**
@@ -175,7 +171,7 @@ public final class HttpServer {
    */
   public void serve(Replica replica) {
     pipeline.accessControl().identifyCluster(replica.node()::clusterId);
-    Routes routes = routes(replica, options, credentials, budgets, forwarding);
+    Routes routes = routes(replica);
     currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();
   }

@@ -11,10 +11,10 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.status.NodeActions;
 import io.quorate.http.text.AcceptHeader;
@@ -23,7 +23,6 @@ import io.quorate.peer.format.ReplicationFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -38,8 +37,6 @@ final class StartingNode implements Action.Refusing {
   /** A stream that ends at once. An EventSource reconnects after it, but not after a 503. */
   private static final String RETRY = ": this node is starting\nretry: 1000\n\n";
 
-  private static final Set<String> STREAMS = Set.of(Paths.WATCH, Paths.FIGURES);
-
   private final ReadProgress progress;
 
   private StartingNode(ReadProgress progress) {
@@ -48,14 +45,21 @@ final class StartingNode implements Action.Refusing {
 
   static Routes routes(ReadProgress progress, HttpOptions options, HttpCounts counts) {
     StartingNode starting = new StartingNode(progress);
-    return new Routes(options.bodies().maxValueBytes(), counts)
-        .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
-        .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, starting::refusePeer)
-        .otherwise(starting);
+    return new Routes(null, counts, route -> starting.match(route, options));
+  }
+
+  private Routes.Match match(Route route, HttpOptions options) {
+    Action action =
+        switch (route) {
+          case LIVE -> NodeActions::live;
+          case REPLICATION -> this::refusePeer;
+          default -> this;
+        };
+    return Routes.Match.other(Permission.NOTHING, action, options.bodies().maxValueBytes());
   }
 
   private void refusePeer(Exchange exchange) {
-    if (exchange.target().path().equals(Paths.REPLICATION + ReplicationFormat.HEARTBEAT)) {
+    if (exchange.request().subpath().equals(ReplicationFormat.HEARTBEAT)) {
       exchange.countAs(0);
       exchange.respond(refusal(exchange));
     } else {
@@ -68,17 +72,15 @@ final class StartingNode implements Action.Refusing {
       Consumer<ClusterHeader> listener, HttpOptions options, HttpCounts counts) {
     Action report =
         exchange -> {
-          Optional.ofNullable(exchange.cluster()).flatMap(ClusterHeader::parse).ifPresent(listener);
+          Optional.ofNullable(exchange.request().cluster())
+              .flatMap(ClusterHeader::parse)
+              .ifPresent(listener);
           exchange.hangUp();
         };
-    return routes(new ReadProgress(), options, counts)
-        .withBody(
-            HttpMethod.POST,
-            Paths.REPLICATION,
-            Permission.NODE,
-            report,
-            options.bodies().maxReplicationBytes(),
-            null);
+    StartingNode starting = new StartingNode(new ReadProgress());
+    var peers = Routes.Match.other(Permission.NODE, report, options.bodies().maxReplicationBytes());
+    return new Routes(
+        null, counts, route -> route == Route.REPLICATION ? peers : starting.match(route, options));
   }
 
   @Override
@@ -109,8 +111,8 @@ final class StartingNode implements Action.Refusing {
   }
 
   private static boolean isEventSource(Exchange exchange) {
-    return exchange.method().equals(HttpMethod.GET)
-        && STREAMS.contains(exchange.target().path())
-        && AcceptHeader.prefersEvents(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
+    return exchange.request().method().equals(HttpMethod.GET)
+        && exchange.request().route().streaming() == Route.Streaming.EVENTS
+        && AcceptHeader.prefersEvents(exchange.request().headers().getAll(HttpHeaderNames.ACCEPT));
   }
 }

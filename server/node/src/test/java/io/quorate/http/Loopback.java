@@ -38,15 +38,18 @@ public final class Loopback implements AutoCloseable {
   /** A server that forwards to the leader: by default, or only if the client requests it. */
   public static HttpServer forwardingServer(
       HttpOptions options, Credentials credentials, boolean byDefault) {
+    return new HttpServer(
+        options, NodeMemory.unlimited(), credentials, connections(credentials), byDefault);
+  }
+
+  static LeaderConnections connections(Credentials credentials) {
     long timeoutNanos = TimeUnit.SECONDS.toNanos(5);
-    var connections =
-        new LeaderConnections(
-            NioSocketChannel.class,
-            credentials,
-            List.of(),
-            timeoutNanos,
-            LeaderConnections.MAX_POOL_SIZE);
-    return new HttpServer(options, NodeMemory.unlimited(), credentials, connections, byDefault);
+    return new LeaderConnections(
+        NioSocketChannel.class,
+        credentials,
+        List.of(),
+        timeoutNanos,
+        LeaderConnections.MAX_POOL_SIZE);
   }
 
   /** Serves the replica; returns the port. */
@@ -86,8 +89,8 @@ public final class Loopback implements AutoCloseable {
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
-  /** An unauthenticated server that redirects and never forwards. */
+  /** An unauthenticated server that redirects by default. */
   public static HttpServer server(HttpOptions options) {
-    return new HttpServer(options, NodeMemory.unlimited(), Credentials.UNSECURED, null, false);
+    return forwardingServer(options, Credentials.UNSECURED, false);
   }
 }

@@ -50,7 +50,14 @@ final class ShortMemoryTest {
   private void serve(long heapBytes) {
     memory = new NodeMemory(new MemoryPlan(heapBytes, 4 * heapBytes, 2 * heapBytes, MIB, Set.of()));
     port =
-        loopback.serve(new HttpServer(options, memory, Credentials.UNSECURED, null, false), leader);
+        loopback.serve(
+            new HttpServer(
+                options,
+                memory,
+                Credentials.UNSECURED,
+                Loopback.connections(Credentials.UNSECURED),
+                false),
+            leader);
   }
 
   private void leave(long bytes) {

@@ -2,11 +2,11 @@ package io.quorate.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
 import io.quorate.log.recovery.ReadProgress;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class StartingNodeTest {
     new Wire(routes, HttpOptions.DEFAULT)
         .send(Wire.request("POST", path, "hello", "Quorate-Cluster: c1;serving=1"));
     assertThat(reported).map(ClusterHeader::text).containsExactly("00000000000000c1;serving=1");
-    assertThat(routes.find(HttpMethod.POST, path).permission()).isEqualTo(Permission.NODE);
+    assertThat(routes.match(Route.REPLICATION).permission()).isEqualTo(Permission.NODE);
   }
 
   @ParameterizedTest

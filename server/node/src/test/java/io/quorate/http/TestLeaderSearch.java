@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class TestLeaderSearch implements LeaderSearch {
 
   public volatile Optional<LeaderAddress> found =
-      Optional.of(new LeaderAddress("http://leader:8080", "http://leader-node:8080"));
+      Optional.of(new LeaderAddress("http://leader:8080", "http://127.0.0.1:8080"));
 
   public volatile boolean promising;
 

@@ -15,7 +15,6 @@ import io.quorate.access.TestAuthority;
 import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.HttpOptions.Timeouts;
-import io.quorate.memory.NodeMemory;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -68,8 +67,7 @@ final class TlsTest {
 
   private int serve(HttpOptions options, Tls tls) throws Exception {
     Credentials credentials = Credentials.read(TestAuthority.settings(tls, directory, null), null);
-    return loopback.serve(
-        new HttpServer(options, NodeMemory.unlimited(), credentials, null, false), leader);
+    return loopback.serve(Loopback.forwardingServer(options, credentials, false), leader);
   }
 
   /** A connection of a client that trusts the CA, and is encrypted. */

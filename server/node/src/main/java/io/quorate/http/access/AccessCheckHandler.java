@@ -18,7 +18,7 @@ public final class AccessCheckHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     if (!(message instanceof Exchange exchange)
-        || !guard.refuses(exchange, exchange.announcesBody())) {
+        || !guard.refuses(exchange, exchange.request().announcesBody())) {
       ctx.fireChannelRead(message);
     }
   }

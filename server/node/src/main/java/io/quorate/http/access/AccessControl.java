@@ -9,10 +9,10 @@ import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.QueryParameter;
@@ -99,14 +99,14 @@ public final class AccessControl {
     }
     Response refusal = refusal(exchange, needs);
     long delayMillis =
-        exchange.login().equals(Login.UNKNOWN) ? throttle.recordFailure(exchange) : 0;
+        exchange.request().login().equals(Login.UNKNOWN) ? throttle.recordFailure(exchange) : 0;
     if (refusal == null) {
       if (needs == Permission.ADMIN || needs == Permission.WRITE_KEYS) {
         exchange.audit();
       }
       return false;
     }
-    if (exchange.login().isAuthenticated() && needs.role() == Role.ADMIN) {
+    if (exchange.request().login().isAuthenticated() && needs.role() == Role.ADMIN) {
       exchange.audit();
     }
     Response response = bodyFollows ? refusal.closing() : refusal;
@@ -125,8 +125,8 @@ public final class AccessControl {
    * leader's address. Serving it would confirm a write that the client's cluster never gets.
    */
   private boolean isForAnotherCluster(Exchange exchange) {
-    String sender = exchange.cluster();
-    if (sender == null || exchange.isPeerRequest()) {
+    String sender = exchange.request().cluster();
+    if (sender == null || exchange.request().isPeerRequest()) {
       return false;
     }
     String own = clusterId.get();
@@ -142,7 +142,7 @@ public final class AccessControl {
     if (exchange.caller().mustEncrypt()) {
       return isHealthCheck(exchange) ? null : upgradeRequired(exchange);
     }
-    Login login = exchange.login();
+    Login login = exchange.request().login();
     if (needs == Permission.NODE && !login.node()) {
       String missing = "this needs a node certificate or the cluster token";
       return login.isAuthenticated()
@@ -150,7 +150,7 @@ public final class AccessControl {
           : unauthorized(exchange, missing, "", null);
     }
     if (needs != Permission.NODE && lacks(login, needs.role())) {
-      boolean isStatus = exchange.target().path().equals(Paths.STATUS);
+      boolean isStatus = exchange.request().route() == Route.STATUS;
       return refusalOfRole(exchange, needs.role(), isStatus ? clusterId.get() : null);
     }
     if (login.isRestrictedToPrefix() && !isCovered(exchange, needs, login)) {
@@ -162,7 +162,7 @@ public final class AccessControl {
 
   /** Returns the rejection of a caller who lacks this role; else null. */
   public static @Nullable Response missingRole(Exchange exchange, Role role) {
-    return lacks(exchange.login(), role) ? refusalOfRole(exchange, role, null) : null;
+    return lacks(exchange.request().login(), role) ? refusalOfRole(exchange, role, null) : null;
   }
 
   private static boolean lacks(Login login, Role role) {
@@ -170,7 +170,7 @@ public final class AccessControl {
   }
 
   private static Response refusalOfRole(Exchange exchange, Role role, @Nullable String cluster) {
-    Login login = exchange.login();
+    Login login = exchange.request().login();
     String missing = "this needs the role " + role.label();
     return login.isAuthenticated()
         ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
@@ -179,8 +179,8 @@ public final class AccessControl {
 
   /** Whether this is the container image's health check, which does not use TLS. */
   private static boolean isHealthCheck(Exchange exchange) {
-    String path = exchange.target().path();
-    return (path.equals(Paths.LIVE) || path.equals(Paths.READY)) && exchange.caller().isLocal();
+    Route route = exchange.request().route();
+    return (route == Route.LIVE || route == Route.READY) && exchange.caller().isLocal();
   }
 
   private static Response upgradeRequired(Exchange exchange) {
@@ -196,7 +196,7 @@ public final class AccessControl {
   private static Response unauthorized(
       Exchange exchange, String needed, String adviceWithoutToken, @Nullable String cluster) {
     String reason =
-        exchange.login().equals(Login.UNKNOWN)
+        exchange.request().login().equals(Login.UNKNOWN)
             ? "this node does not know the token"
             : "there is no token" + adviceWithoutToken;
     Problem problem = Problem.of(ErrorCode.UNAUTHENTICATED, needed + ", and " + reason);
@@ -207,7 +207,7 @@ public final class AccessControl {
 
   /** A login prompt would hide the 401 from a script that can replace its token. */
   private static boolean hasBearerToken(Exchange exchange) {
-    return exchange.authorizations().stream()
+    return exchange.request().authorizations().stream()
         .anyMatch(value -> value.regionMatches(true, 0, "Bearer", 0, "Bearer".length()));
   }
 
@@ -217,7 +217,7 @@ public final class AccessControl {
 
   /** Returns the 403 for a request outside the key prefix of its token. */
   public static Response outsidePrefix(Exchange exchange) {
-    Login login = exchange.login();
+    Login login = exchange.request().login();
     return forbidden(
         exchange,
         login.name()
@@ -229,16 +229,16 @@ public final class AccessControl {
     return switch (needs.keys()) {
       case NONE, FOUND -> true;
       case ALL -> false;
-      case IN_PATH -> login.covers(exchange.key(new ValidationErrors()));
+      case IN_PATH -> login.covers(exchange.request().key(new ValidationErrors()));
       case IN_QUERY ->
           login.covers(
               Parameters.keyOrPrefix(
-                  exchange.query(), QueryParameter.PREFIX, new ValidationErrors()));
+                  exchange.request().query(), QueryParameter.PREFIX, new ValidationErrors()));
     };
   }
 
   /** Whether the caller may see the status of the node and its cluster. */
   public static boolean maySeeStatus(Exchange exchange) {
-    return exchange.login().role().compareTo(Permission.METRICS.role()) >= 0;
+    return exchange.request().login().role().compareTo(Permission.METRICS.role()) >= 0;
   }
 }

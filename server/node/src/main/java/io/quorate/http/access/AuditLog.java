@@ -20,7 +20,7 @@ public final class AuditLog {
 
   /** Logs a completed request with its response status. */
   public static void completed(Exchange exchange, HttpResponseStatus status) {
-    String name = exchange.login().name();
+    String name = exchange.request().login().name();
     LOG.info(
         "{} at {}: {}: {}",
         name.isEmpty() ? "anonymous client" : name,
@@ -36,11 +36,11 @@ public final class AuditLog {
   private static String operation(Exchange exchange) {
     String prefix =
         exchange.match().permission() == Permission.WRITE_KEYS
-            ? exchange.query().encodedParameter(QueryParameter.PREFIX.text())
+            ? exchange.request().query().encodedParameter(QueryParameter.PREFIX.text())
             : "";
-    return exchange.method()
+    return exchange.request().method()
         + " "
-        + PercentEncoding.excerpt(exchange.target().path())
+        + PercentEncoding.excerpt(exchange.request().path())
         + (prefix.isEmpty() ? "" : "?prefix=" + PercentEncoding.excerpt(prefix));
   }
 

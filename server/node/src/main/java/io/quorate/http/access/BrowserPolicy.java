@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.text.PercentEncoding;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -42,7 +43,7 @@ public final class BrowserPolicy {
 
   /** Why a node whose clients need no token refuses this request; null if it does not. */
   @Nullable String refusalWithoutTokens(Exchange exchange) {
-    HttpHeaders headers = exchange.headers();
+    HttpHeaders headers = exchange.request().headers();
     if (headers.isEmpty()
         || exchange.match().permission() == Permission.NOTHING
         || !isBrowser(headers)
@@ -61,11 +62,14 @@ public final class BrowserPolicy {
    * its user's Basic credentials to a request regardless of which page sends it.
    */
   @Nullable String refusalWithTokens(Exchange exchange) {
-    String origin = exchange.isWrite() ? exchange.headers().get(HttpHeaderNames.ORIGIN) : null;
+    String origin =
+        exchange.request().isWrite()
+            ? exchange.request().headers().get(HttpHeaderNames.ORIGIN)
+            : null;
     return origin == null
             || (origins.allows(origin)
                 && (origins.allowsCredentials(exchange) || !hasBasicAuth(exchange)))
-            || isOwnPage(origin, exchange.headers())
+            || isOwnPage(origin, exchange.request().headers())
         ? null
         : foreignOrigin(origin);
   }
@@ -85,7 +89,7 @@ public final class BrowserPolicy {
   private static boolean isEmbeddedElsewhere(HttpHeaders headers) {
     return headers.get(FETCH_SITE, "").endsWith("-site")
         && !headers.get(FETCH_MODE, "").equals("navigate")
-        && !headers.contains(Exchange.FORWARDED);
+        && !headers.contains(Request.FORWARDED);
   }
 
   private static String pageOrigin(HttpHeaders headers) {
@@ -107,7 +111,7 @@ public final class BrowserPolicy {
   }
 
   private static boolean hasBasicAuth(Exchange exchange) {
-    return exchange.authorizations().stream()
+    return exchange.request().authorizations().stream()
         .anyMatch(value -> value.regionMatches(true, 0, "Basic", 0, "Basic".length()));
   }
 }

@@ -61,7 +61,7 @@ final class HostPolicy {
    * which would have Origin.
    */
   @Nullable String refusal(Exchange exchange) {
-    HttpHeaders headers = exchange.headers();
+    HttpHeaders headers = exchange.request().headers();
     String host = headers.isEmpty() ? null : headers.get(HttpHeaderNames.HOST);
     if (host == null || exchange.match().permission() == Permission.NOTHING) {
       return null;
@@ -69,7 +69,7 @@ final class HostPolicy {
     boolean trusted =
         BrowserPolicy.isBrowser(headers)
             ? isTrusted(host)
-            : exchange.isPeerRequest() || exchange.caller().mayUseHost(host);
+            : exchange.request().isPeerRequest() || exchange.caller().mayUseHost(host);
     if (trusted || origins.allows(exchange) || isEncryptedOrProxied(exchange)) {
       return null;
     }
@@ -92,8 +92,8 @@ final class HostPolicy {
   /** Over HTTPS, this node or its proxy has a certificate for the name. A page cannot set Via. */
   private static boolean isEncryptedOrProxied(Exchange exchange) {
     return exchange.caller().isEncrypted()
-        || exchange.headers().contains(HttpHeaderNames.VIA)
-        || BrowserPolicy.usesHttps(exchange.headers());
+        || exchange.request().headers().contains(HttpHeaderNames.VIA)
+        || BrowserPolicy.usesHttps(exchange.request().headers());
   }
 
   private static String name(String host) {

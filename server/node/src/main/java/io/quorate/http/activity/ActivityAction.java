@@ -10,8 +10,8 @@ import io.quorate.core.data.Key;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.gather.Gatherer;
 import io.quorate.http.gather.MemberReport;
 import io.quorate.http.text.JsonText;
@@ -43,16 +43,16 @@ public final class ActivityAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Query query = exchange.query();
+    Query query = exchange.request().query();
     Key prefix = Parameters.keyOrPrefix(query, QueryParameter.PREFIX, errors);
     int limit = Parameters.limit(query, DEFAULT_LIMIT, ActivityReport.MAX_ROWS, errors);
     Parameters.flag(query, QueryParameter.LOCAL, errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (prefix.bytes().length > 0 && !exchange.login().covers(prefix)) {
+    } else if (prefix.bytes().length > 0 && !exchange.request().login().covers(prefix)) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
     } else {
-      gather(exchange, new Viewer(exchange.login(), prefix), limit);
+      gather(exchange, new Viewer(exchange.request().login(), prefix), limit);
     }
   }
 
@@ -65,7 +65,7 @@ public final class ActivityAction implements Action {
     // A key can lead the sum without leading on any node, so the members send additional rows.
     int memberLimit = Math.min(limit + DEFAULT_LIMIT, ActivityReport.MAX_ROWS);
     String target =
-        Paths.ACTIVITY
+        Route.ACTIVITY.path()
             + "?local=true&limit="
             + memberLimit
             + "&prefix="

@@ -52,13 +52,13 @@ public final class HoldersAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Key key = Parameters.keyOrPrefix(exchange.query(), QueryParameter.KEY, errors);
+    Key key = Parameters.keyOrPrefix(exchange.request().query(), QueryParameter.KEY, errors);
     if (key.bytes().length == 0) {
       errors.badRequest("key is missing or empty; it takes the key of a lock or a lease");
     }
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (!exchange.login().covers(key)) {
+    } else if (!exchange.request().login().covers(key)) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
     } else if (leader.isBetweenLeaders()) {
       LeaderRead.whenServing(exchange, leader, key.bytes().length, () -> respond(exchange, key));
@@ -83,7 +83,8 @@ public final class HoldersAction implements Action {
               : state.describe();
       return exchange.refusal(Problem.of(LeaderRead.codeOf(state), reason));
     }
-    return Response.json(JsonText.object(json -> writeReport(json, key, exchange.login())));
+    return Response.json(
+        JsonText.object(json -> writeReport(json, key, exchange.request().login())));
   }
 
   private void writeReport(JsonGenerator json, Key key, Login viewer) throws IOException {

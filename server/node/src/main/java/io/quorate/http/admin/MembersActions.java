@@ -51,9 +51,10 @@ public final class MembersActions {
   /** Adds a node, removes one, or both. */
   public void change(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String add = exchange.query().parameter(QueryParameter.ADD, errors);
-    String remove = exchange.query().parameter(QueryParameter.REMOVE, errors);
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    String add = exchange.request().query().parameter(QueryParameter.ADD, errors);
+    String remove = exchange.request().query().parameter(QueryParameter.REMOVE, errors);
+    long timeoutNanos =
+        Parameters.timeoutNanos(exchange.request().query(), DEFAULT_TIMEOUT_NANOS, errors);
     Optional<HttpUrl> url = HttpUrl.parse(add).filter(HttpUrl::isNodeUrl);
     if (add.isEmpty() && remove.isEmpty()) {
       errors.badRequest(

@@ -25,8 +25,9 @@ public final class PromoteAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    boolean force = Parameters.flag(exchange.query(), QueryParameter.FORCE, errors);
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    boolean force = Parameters.flag(exchange.request().query(), QueryParameter.FORCE, errors);
+    long timeoutNanos =
+        Parameters.timeoutNanos(exchange.request().query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else {

@@ -79,7 +79,7 @@ public final class SnapshotAction implements Action {
             ErrorCode.NOT_LEVEL,
             "this follower has not caught up with its leader: its data is incomplete");
       }
-    } else if (exchange.isHead()) {
+    } else if (exchange.request().isHead()) {
       boolean leaseExpired =
           replica instanceof LeaderReplica leader && !leader.confirmedReadState().isServing();
       exchange.respond(response(EmptyBodyParts.INSTANCE, leaderless || leaseExpired));

@@ -25,11 +25,12 @@ public final class SwitchoverAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String to = exchange.query().parameter(QueryParameter.TO, errors);
+    String to = exchange.request().query().parameter(QueryParameter.TO, errors);
     if (to.isEmpty()) {
       errors.badRequest("to is missing; it takes the id or the URL of a follower");
     }
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    long timeoutNanos =
+        Parameters.timeoutNanos(exchange.request().query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else {

@@ -35,7 +35,7 @@ public final class EventsAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    EventsRequest request = EventsRequest.of(exchange.query(), errors);
+    EventsRequest request = EventsRequest.of(exchange.request().query(), errors);
     Response refusal =
         errors.any() ? exchange.refusal(errors) : checkAccess(exchange, request.keys());
     if (refusal != null) {
@@ -61,11 +61,13 @@ public final class EventsAction implements Action {
     if (missingRole != null) {
       return missingRole;
     }
-    return exchange.login().covers(keys.text()) ? null : AccessControl.outsidePrefix(exchange);
+    return exchange.request().login().covers(keys.text())
+        ? null
+        : AccessControl.outsidePrefix(exchange);
   }
 
   private void gather(Exchange exchange, EventsRequest request, NodeHistory own, long fromMillis) {
-    Login viewer = exchange.login();
+    Login viewer = exchange.request().login();
     gatherer.gather(
         exchange,
         replica.node(),

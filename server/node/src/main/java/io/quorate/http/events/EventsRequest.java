@@ -3,7 +3,7 @@ package io.quorate.http.events;
 import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.events.ClusterEvents;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.QueryParameter;
@@ -75,7 +75,7 @@ record EventsRequest(
 
   /** The request for another member's part. Outages follow from the roles in its timeline. */
   String memberTarget() {
-    return Paths.EVENTS
+    return Route.EVENTS.path()
         + "?local=true&since="
         + historyMillis()
         + "ms&"

@@ -142,7 +142,8 @@ public final class AllowedOrigins {
 
   /** Returns the CORS headers specific to this request's origin, which may be none. */
   public AsciiString headersFor(Exchange exchange) {
-    String origin = named.isEmpty() ? null : exchange.headers().get(HttpHeaderNames.ORIGIN);
+    String origin =
+        named.isEmpty() ? null : exchange.request().headers().get(HttpHeaderNames.ORIGIN);
     return origin == null
         ? AsciiString.EMPTY_STRING
         : named.getOrDefault(origin, AsciiString.EMPTY_STRING);
@@ -150,13 +151,13 @@ public final class AllowedOrigins {
 
   /** Whether the request's origin may send credentials. */
   public boolean allowsCredentials(Exchange exchange) {
-    String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
+    String origin = exchange.request().headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && named.containsKey(origin);
   }
 
   /** Whether the request's origin is allowed. */
   public boolean allows(Exchange exchange) {
-    String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
+    String origin = exchange.request().headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && allows(origin);
   }
 

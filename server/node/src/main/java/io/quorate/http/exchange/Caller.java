@@ -192,7 +192,7 @@ public final class Caller {
         name, from == null ? "" : NetUtil.toAddressString(from), forwardedFor != null);
   }
 
-  /** Returns the value of {@link Exchange#FORWARDED} that names this caller to another node. */
+  /** Returns the value of {@link Request#FORWARDED} that names this caller to another node. */
   public String forwardedFor() {
     InetAddress from = address();
     if (from != null && signedGeneration != credentials.generation()) {

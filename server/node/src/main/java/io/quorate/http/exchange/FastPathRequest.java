@@ -2,10 +2,8 @@ package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.ReadOnlyHttpHeaders;
 import io.quorate.access.Login;
 import io.quorate.http.text.Query;
-import io.quorate.http.text.RequestTarget;
 import io.quorate.http.text.SequenceHeader;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -14,67 +12,69 @@ import org.jspecify.annotations.Nullable;
  * A complete request decoded on the fast path. {@code FastPathHeadParser} defines which requests
  * qualify.
  *
- * @param key still percent-encoded; null if the form has no key
- * @param headers the Accept header, unless it accepts anything
- * @param body the complete body; empty if there is none
- * @param login the caller's identity
- * @param authorization the Authorization value; empty if there is none
- * @param cluster the cluster ID header of a peer request; null if there is none
- * @param sequence null if the request has no idempotency key
+ * @param match how the role that was current during decoding serves the route
+ * @param body empty if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
-public record FastPathRequest(
-    Form form,
-    byte @Nullable [] key,
-    Query query,
-    HttpHeaders headers,
-    byte[] body,
-    Login login,
-    byte[] authorization,
-    @Nullable String cluster,
-    @Nullable SequenceHeader sequence) {
+public record FastPathRequest(Request request, Routes.Match match, byte[] body) {
 
   /**
-   * Not Netty's EmptyHttpHeaders, whose initialization can deadlock with that of its superclass.
-   */
-  public static final HttpHeaders NO_HEADERS = new ReadOnlyHttpHeaders(false);
-
-  /**
-   * A method and path that the fast path recognizes, with their route.
+   * A method and path that the fast path recognizes.
    *
-   * @param path the full path, or the part before the key
+   * @param subpath the fixed part after the route's path; empty if there is none
    * @param linePrefix the method, a space and the path
    * @param hasKey whether a key follows the path
-   * @param fromClient whether this is a key-value request, which may have a query
    * @param hasBody whether the request has a Content-Length and a body of that length
-   * @param match the route
    */
   @SuppressWarnings("ArrayRecordComponent") // only compared with input, never modified
   public record Form(
+      Route route,
       HttpMethod method,
-      String path,
+      byte[] subpath,
       byte[] linePrefix,
       boolean hasKey,
-      boolean fromClient,
       boolean hasBody,
       Routes.Match match) {
 
-    /** Returns the form for this method and path. A trailing slash means that a key follows. */
-    public static Form of(Routes routes, HttpMethod method, String path) {
+    public static Form of(Routes routes, Route route, HttpMethod method, String subpath) {
       return new Form(
+          route,
           method,
-          path,
-          (method + " " + path).getBytes(StandardCharsets.US_ASCII),
-          path.endsWith("/"),
-          !path.startsWith(Paths.REPLICATION),
-          method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST),
-          routes.find(method, path).of(NO_HEADERS));
+          subpath.getBytes(StandardCharsets.US_ASCII),
+          (method + " " + route.path() + subpath).getBytes(StandardCharsets.US_ASCII),
+          route.permission().keys() == Permission.Keys.IN_PATH,
+          route.body() != Route.Body.IGNORED,
+          routes.match(route).of(Request.NO_HEADERS));
     }
+  }
 
-    /** Reconstructs the target of the request line. */
-    public RequestTarget target(byte @Nullable [] key, Query query) {
-      String fullPath = key == null ? path : path + new String(key, StandardCharsets.US_ASCII);
-      return RequestTarget.of(query.isEmpty() ? fullPath : fullPath + '?' + query.text());
-    }
+  /** The parts of a head that the fast path has just parsed. */
+  public interface Head {
+
+    /** The key, still percent-encoded. */
+    byte[] key();
+
+    Query query();
+
+    /** The Accept header, unless it accepts anything. */
+    HttpHeaders headers();
+
+    /** Whether the head has an Authorization header. */
+    boolean hasLogin();
+
+    /** Returns the caller's identity. */
+    Login login(Caller caller);
+
+    /** The value of Quorate-Cluster; null if there is none. */
+    @Nullable String cluster();
+
+    /** Null if the request has no idempotency key. */
+    @Nullable SequenceHeader sequence();
+
+    /** The value of {@link Request#FORWARDED}; null if there is none. */
+    @Nullable String forwardedFor();
+
+    /** The declared length of the body; -1 if there is no body. */
+    int contentLength();
   }
 }

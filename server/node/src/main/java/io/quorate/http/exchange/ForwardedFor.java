@@ -5,7 +5,7 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of {@link Exchange#FORWARDED}, with which a follower names its client to the leader.
+ * The value of {@link Request#FORWARDED}, with which a follower names its client to the leader.
  *
  * <pre>
  *  value = IP-address [ SP signature ]
@@ -21,7 +21,7 @@ record ForwardedFor(String address, String signature) {
 
   /** Returns the header's value; null if the request was not forwarded. */
   static @Nullable String find(HttpHeaders headers) {
-    String value = headers.isEmpty() ? null : headers.get(Exchange.FORWARDED);
+    String value = headers.isEmpty() ? null : headers.get(Request.FORWARDED);
     return value == null || value.length() <= MAX_LENGTH ? value : UNNAMED;
   }
 

@@ -1,11 +1,8 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
 import io.quorate.http.text.PercentEncoding;
-import io.quorate.http.text.Query;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the query parameters that a read, listing or watch ignored, such as misspelled ones. Uses
@@ -22,39 +19,21 @@ public final class IgnoredParameters {
   private IgnoredParameters() {}
 
   /** Returns the header line with its CRLF, or an empty string if no parameter was ignored. */
-  public static AsciiString field(Exchange exchange) {
-    List<String> ignored = names(exchange);
+  public static AsciiString field(Request request) {
+    List<String> ignored = names(request);
     return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, join(ignored));
   }
 
   /** Returns a short query for which {@link #field} is the same. */
-  static String reportedNames(Exchange exchange) {
-    String all = String.join("&", names(exchange));
+  static String reportedNames(Request request) {
+    String all = String.join("&", names(request));
     return all.substring(0, Math.min(all.length(), 2 * MAX_CHARACTERS));
   }
 
-  private static List<String> names(Exchange exchange) {
-    Query query = exchange.query();
-    RouteParameters known = query.isEmpty() ? null : knownParameters(exchange);
-    return known == null ? List.of() : query.namesExcept(known.names());
-  }
-
-  /** Null for a route that reports nothing. */
-  private static @Nullable RouteParameters knownParameters(Exchange exchange) {
-    if (exchange.kind() == RequestKind.READ) {
-      return RouteParameters.READ_KEY;
-    }
-    if (exchange.kind() == RequestKind.WRITE) {
-      return null;
-    }
-    if (exchange.method().equals(HttpMethod.POST) && exchange.target().path().equals(Paths.WATCH)) {
-      return RouteParameters.WATCH_LIST;
-    }
-    return switch (exchange.isWrite() ? "" : exchange.target().path()) {
-      case Paths.KEY_LIST -> RouteParameters.LIST_KEYS;
-      case Paths.WATCH -> RouteParameters.WATCH;
-      default -> null;
-    };
+  private static List<String> names(Request request) {
+    Route route = request.route();
+    boolean reports = route.label() != null && route.kind() != RequestKind.WRITE;
+    return reports ? request.query().namesExcept(route.parameters()) : List.of();
   }
 
   private static String join(List<String> names) {

@@ -1,27 +1,19 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
-import io.quorate.error.ErrorCode;
 import io.quorate.memory.MemoryAccount;
 import io.quorate.replication.api.Replica;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps methods and paths to actions and required permissions. A path that ends in a slash is a
- * prefix.
- */
+/** How one role of a node serves each {@link Route}. */
 public final class Routes {
 
-  private static final int MAX_QUOTED_PATH = 200;
-
   /**
-   * A matched route.
+   * How a role serves one route.
    *
    * @param permission the required permission
    * @param maxBodyBytes maximum body size
@@ -37,12 +29,19 @@ public final class Routes {
       RequestKind kind,
       Workload workload) {
 
-    /** Returns a route that discards the body, and counts as neither a read nor a write. */
+    /** Serves a route as its row says. */
+    public static Match of(
+        Route route, Action action, int maxBodyBytes, @Nullable MemoryAccount budget) {
+      return new Match(
+          route.permission(), action, maxBodyBytes, budget, route.kind(), route.workload());
+    }
+
+    /** Discards the body, and counts as neither a read nor a write, whatever the route is. */
     public static Match other(Permission permission, Action action, int maxBodyBytes) {
       return new Match(permission, action, maxBodyBytes, null, RequestKind.OTHER, Workload.FIXED);
     }
 
-    /** Returns this route, without a budget if the action needs no body given these headers. */
+    /** Returns this match, without a budget if the action needs no body given these headers. */
     public Match of(HttpHeaders headers) {
       return budget == null || action.readsBody(headers)
           ? this
@@ -50,130 +49,31 @@ public final class Routes {
     }
   }
 
-  final Map<String, Map<HttpMethod, Match>> exact = new LinkedHashMap<>();
-  final Map<String, Map<HttpMethod, Match>> prefixes = new LinkedHashMap<>();
-  final Map<String, Match> anyMethod = new HashMap<>();
-  private final int maxBodyBytes;
+  private final Map<Route, Match> matches = new EnumMap<>(Route.class);
   private final HttpCounts counts;
-
-  /** The route for all other paths; null for 404. */
-  private @Nullable Match fallback;
-
-  /** Null while the node is starting. */
-  private @Nullable Replica replica;
+  private final @Nullable Replica replica;
 
   /**
-   * @param maxBodyBytes maximum body size, unless a route overrides it
+   * @param replica null while the node is starting
    * @param counts response counters
    */
-  public Routes(int maxBodyBytes, HttpCounts counts) {
-    this.maxBodyBytes = maxBodyBytes;
+  public Routes(@Nullable Replica replica, HttpCounts counts, Function<Route, Match> serving) {
+    this.replica = replica;
     this.counts = counts;
+    for (Route route : Route.values()) {
+      matches.put(route, serving.apply(route));
+    }
   }
 
   public HttpCounts counts() {
     return counts;
   }
 
-  /** Sets the replica behind these routes. Routes for keys need one. */
-  public Routes servedBy(Replica role) {
-    replica = role;
-    return this;
-  }
-
   public Replica replica() {
-    Replica role = replica;
-    if (role == null) {
-      throw new IllegalStateException("these routes have no replica");
-    }
-    return role;
+    return Objects.requireNonNull(replica, "these routes have no replica");
   }
 
-  /** Adds a route for GET and HEAD. */
-  public Routes get(String path, Permission needs, Action action) {
-    return on(HttpMethod.GET, path, needs, action).on(HttpMethod.HEAD, path, needs, action);
-  }
-
-  /** Adds a route that ignores the body. */
-  public Routes on(HttpMethod method, String path, Permission needs, Action action) {
-    return withBody(method, path, needs, action, maxBodyBytes, null);
-  }
-
-  /**
-   * Adds a route that accepts a body of up to {@code bodyBytes}.
-   *
-   * @param budget null if the action ignores the body
-   */
-  public Routes withBody(
-      HttpMethod method,
-      String path,
-      Permission needs,
-      Action action,
-      int bodyBytes,
-      @Nullable MemoryAccount budget) {
-    Match match =
-        new Match(
-            needs,
-            action,
-            bodyBytes,
-            budget,
-            RequestKind.of(method, path),
-            Workload.of(method, path));
-    Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
-    paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);
-    return this;
-  }
-
-  /** Adds a route for all methods of one path. The body is ignored. */
-  public Routes at(String path, Permission needs, Action action) {
-    anyMethod.put(path, Match.other(needs, action, maxBodyBytes));
-    return this;
-  }
-
-  /** Sets the action for all other paths. The body is ignored. */
-  public Routes otherwise(Action action) {
-    fallback = Match.other(Permission.NOTHING, action, maxBodyBytes);
-    return this;
-  }
-
-  /** Returns the route for a request, or one that responds with 404 or 405. */
-  public Match find(HttpMethod method, String path) {
-    Map<HttpMethod, Match> methods = methods(path);
-    if (methods == null) {
-      Match rest = anyMethod.getOrDefault(path, fallback);
-      return rest != null
-          ? rest
-          : rejecting(
-              exchange -> Problem.of(ErrorCode.NOT_FOUND, "there is nothing at " + truncate(path)));
-    }
-    Match match = methods.get(method);
-    if (match != null) {
-      return match;
-    }
-    String allowed = String.join(", ", methods.keySet().stream().map(HttpMethod::name).toList());
-    return rejecting(
-        exchange ->
-            Problem.of(
-                    ErrorCode.METHOD_NOT_ALLOWED,
-                    truncate(path) + " does not take " + method + "; it takes " + allowed)
-                .header(HttpHeaderNames.ALLOW, allowed));
-  }
-
-  private @Nullable Map<HttpMethod, Match> methods(String path) {
-    for (Map.Entry<String, Map<HttpMethod, Match>> prefix : prefixes.entrySet()) {
-      if (path.startsWith(prefix.getKey())) {
-        return prefix.getValue();
-      }
-    }
-    return exact.get(path);
-  }
-
-  private static String truncate(String path) {
-    return path.length() <= MAX_QUOTED_PATH ? path : path.substring(0, MAX_QUOTED_PATH) + "...";
-  }
-
-  private Match rejecting(Function<Exchange, Problem> problem) {
-    Action.Refusing action = exchange -> exchange.refusal(problem.apply(exchange));
-    return Match.other(Permission.NOTHING, action, maxBodyBytes);
+  public Match match(Route route) {
+    return Objects.requireNonNull(matches.get(route));
   }
 }

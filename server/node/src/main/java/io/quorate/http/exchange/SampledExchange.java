@@ -1,6 +1,5 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.activity.ActivitySampler;
 import io.quorate.activity.Interval;
@@ -9,6 +8,9 @@ import io.quorate.activity.Subject;
 import io.quorate.activity.TrafficSamples;
 import io.quorate.core.data.Key;
 import io.quorate.core.kv.Change;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.QueryParameter;
+import io.quorate.http.text.ValidationErrors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +37,7 @@ public final class SampledExchange extends Exchange {
   /** The first key of a batch, a list or a watch. */
   private @Nullable Key firstItem;
 
-  public SampledExchange(Connection connection, HttpRequest head, ActivitySampler sampler) {
-    super(connection, head);
-    this.sampler = sampler;
-  }
-
-  public SampledExchange(Connection connection, FastPathRequest request, ActivitySampler sampler) {
+  public SampledExchange(Connection connection, Request request, ActivitySampler sampler) {
     super(connection, request);
     this.sampler = sampler;
   }
@@ -56,7 +53,7 @@ public final class SampledExchange extends Exchange {
     for (Change item : items) {
       TrafficSamples samples = item.writes() ? interval.writes() : interval.reads();
       int weight = samples.rate().draw();
-      if (weight > 0 && login().covers(item.key())) {
+      if (weight > 0 && request().login().covers(item.key())) {
         samples.add(new Subject(item.key(), /* prefix= */ false), client(), weight);
       }
     }
@@ -88,10 +85,10 @@ public final class SampledExchange extends Exchange {
   /** Samples the completed request. A redirected one counts at the node that serves it. */
   public void sample(Response response) {
     Interval interval = sampler.current();
-    ClientOperation operation = ClientOperation.of(this);
+    String label = request().route().label();
     RequestOutcome outcome = response.outcome();
     if (interval == null
-        || operation == null
+        || label == null
         || handling == Handling.RELAYED
         || outcome == RequestOutcome.REDIRECTED) {
       return;
@@ -99,7 +96,7 @@ public final class SampledExchange extends Exchange {
     if (handling != Handling.RELAYED_LATE && isFailure(response)) {
       int weight = interval.refusalRate().draw();
       if (weight > 0) {
-        interval.addRefusal(summary(operation, response), weight);
+        interval.addRefusal(summary(label, response), weight);
       }
     }
     boolean denied =
@@ -107,12 +104,14 @@ public final class SampledExchange extends Exchange {
     if (denied) {
       return;
     }
-    boolean isWatch = operation == ClientOperation.WATCH;
+    boolean isWatch = request().route().streaming() == Route.Streaming.EVENTS;
     if (handling == Handling.LOCAL) {
-      count(operation, isWrite() && !isWatch ? interval.writes() : interval.reads());
+      count(request().isWrite() && !isWatch ? interval.writes() : interval.reads());
     }
-    if (!isWatch && interval.isSlow(System.nanoTime() - arrivalNanos) && !isWaitingWrite()) {
-      interval.addSlow(summary(operation, response));
+    if (!isWatch
+        && interval.isSlow(System.nanoTime() - arrivalNanos)
+        && !request().isWaitingWrite()) {
+      interval.addSlow(summary(label, response));
     }
   }
 
@@ -120,21 +119,36 @@ public final class SampledExchange extends Exchange {
   private boolean isFailure(Response response) {
     return response.status().code() >= HttpResponseStatus.BAD_REQUEST.code()
         && response.outcome() != RequestOutcome.NOT_FOUND
-        && !(response.outcome() == RequestOutcome.CONDITION_UNMET && isWaitingWrite());
+        && !(response.outcome() == RequestOutcome.CONDITION_UNMET && request().isWaitingWrite());
   }
 
-  private void count(ClientOperation operation, TrafficSamples samples) {
+  private void count(TrafficSamples samples) {
     int weight = samples.rate().draw();
     if (weight > 0) {
-      samples.add(operation.subject(this), client(), weight);
+      samples.add(subject(), client(), weight);
     }
   }
 
-  private RequestSummary summary(ClientOperation operation, Response response) {
+  /** Returns the key or prefix in the request's target; null if there is no valid one. */
+  private @Nullable Subject subject() {
+    ValidationErrors errors = new ValidationErrors();
+    Subject subject =
+        switch (request().route().permission().keys()) {
+          case IN_PATH -> new Subject(request().key(errors), /* prefix= */ false);
+          case IN_QUERY ->
+              new Subject(
+                  Parameters.keyOrPrefix(request().query(), QueryParameter.PREFIX, errors),
+                  /* prefix= */ true);
+          case NONE, FOUND, ALL -> null;
+        };
+    return errors.any() ? null : subject;
+  }
+
+  private RequestSummary summary(String label, Response response) {
     long nowNanos = System.nanoTime();
-    Subject subject = operation.subject(this);
+    Subject subject = subject();
     return new RequestSummary(
-        operation.label(),
+        label,
         subject == null ? firstItem : subject.key(),
         client(),
         response.status().code(),

@@ -28,21 +28,21 @@ public final class UnusedOptions {
    *
    * @param advice ends the message about a parameter; empty for none
    */
-  public static void refuse(
-      Exchange exchange, RouteParameters route, String advice, ValidationErrors errors) {
-    Query query = exchange.query();
-    List<String> unused = query.namesExcept(route.names());
+  public static void refuse(Exchange exchange, String advice, ValidationErrors errors) {
+    Route route = exchange.request().route();
+    Query query = exchange.request().query();
+    List<String> unused = query.namesExcept(route.parameters());
     for (int i = 0; i < unused.size() && !errors.any(); i++) {
       String name = PercentEncoding.text(unused.get(i));
       if (!isFromTerraform(route, name, query)) {
         errors.badRequest(
             PercentEncoding.excerpt(name)
                 + " is not a parameter of this request, which takes "
-                + String.join(", ", route.names())
+                + String.join(", ", route.parameters())
                 + (advice.isEmpty() ? "" : "; " + advice));
       }
     }
-    if (!exchange.headers().isEmpty()) {
+    if (!exchange.request().headers().isEmpty()) {
       refuseLifetimeHeaders(exchange, errors);
     }
   }
@@ -51,18 +51,18 @@ public final class UnusedOptions {
    * Terraform reads, writes and deletes its state at one URL, which may request a confirmed read.
    * It adds the ID of its lock to a write.
    */
-  private static boolean isFromTerraform(RouteParameters route, String name, Query query) {
+  private static boolean isFromTerraform(Route route, String name, Query query) {
     if (name.equals("ID")) {
-      return route == RouteParameters.PUT_KEY;
+      return route == Route.PUT_KEY;
     }
-    return (route == RouteParameters.PUT_KEY || route == RouteParameters.DELETE_KEY)
+    return (route == Route.PUT_KEY || route == Route.DELETE_KEY)
         && name.equalsIgnoreCase(QueryParameter.CONSISTENCY.text())
         && query.encodedParameter(name).equals("confirmed");
   }
 
   private static void refuseLifetimeHeaders(Exchange exchange, ValidationErrors errors) {
     var lifetime = LIFETIME_HEADER.matcher("");
-    for (var fields = exchange.headers().iteratorCharSequence(); fields.hasNext(); ) {
+    for (var fields = exchange.request().headers().iteratorCharSequence(); fields.hasNext(); ) {
       CharSequence name = fields.next().getKey();
       if (lifetime.reset(name).matches()) {
         errors.badRequest(

@@ -33,7 +33,7 @@ public final class WaitBudget {
 
   /** The heap that a waiting request retains, without its body. */
   public static long bytesOf(Exchange exchange) {
-    return WAIT_BYTES + exchange.heapBytes();
+    return WAIT_BYTES + exchange.request().heapBytes();
   }
 
   /** Whether this many more bytes would fit now, without the reserve. */
@@ -43,7 +43,7 @@ public final class WaitBudget {
 
   /** Whether this request may wait. */
   public boolean admits(Exchange exchange) {
-    return !account.isFull() || (exchange.isRenewalOrDelete() && !reserve.isFull());
+    return !account.isFull() || (exchange.request().isRenewalOrDelete() && !reserve.isFull());
   }
 
   /** Whether a large request may wait for its turn. A flood of those must not keep out others. */
@@ -58,7 +58,8 @@ public final class WaitBudget {
    */
   public Runnable charge(Exchange exchange, long parsedBytes) {
     long bytes = bytesOf(exchange) + parsedBytes;
-    MemoryAccount charged = account.isFull() && exchange.isRenewalOrDelete() ? reserve : account;
+    MemoryAccount charged =
+        account.isFull() && exchange.request().isRenewalOrDelete() ? reserve : account;
     ConnectionActivity connection = exchange.traffic();
     charged.add(bytes);
     connection.addRetained(bytes);

@@ -1,6 +1,5 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.kv.WriteRequest;
 
 /** What the work of a route's requests grows with, which decides whether they take turns. */
@@ -19,16 +18,6 @@ public enum Workload {
 
   /** About the body of a batch that deletes a full page. */
   private static final int PAGE_BYTES = 64 << 10;
-
-  static Workload of(HttpMethod method, String path) {
-    return switch (path) {
-      case Paths.KEYS -> method.equals(HttpMethod.PUT) ? VALUE : FIXED;
-      case Paths.KEY_LIST -> method.equals(HttpMethod.DELETE) ? PAGE : FIXED;
-      case Paths.BATCH, Paths.WRITE_LIST, Paths.WATCH ->
-          method.equals(HttpMethod.POST) ? ITEMS : FIXED;
-      default -> FIXED;
-    };
-  }
 
   /** Whether a request with a body of this size takes a turn. A small PUT may be a renewal. */
   public boolean takesTurn(int bodyBytes) {

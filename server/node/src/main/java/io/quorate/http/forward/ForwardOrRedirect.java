@@ -22,7 +22,7 @@ public record ForwardOrRedirect(RedirectToLeader redirect, ForwardToLeader forwa
   }
 
   private Action actionFor(Exchange exchange) {
-    return wantsForwarding(exchange.headers()) ? forward : redirect;
+    return wantsForwarding(exchange.request().headers()) ? forward : redirect;
   }
 
   @Override

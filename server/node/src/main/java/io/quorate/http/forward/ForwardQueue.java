@@ -126,7 +126,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   void add(ForwardedRequest request) {
     Exchange exchange = request.exchange();
-    if (exchange.isWaitingWrite() && !request.isLocal()) {
+    if (exchange.request().isWaitingWrite() && !request.isLocal()) {
       exchange.whenDropped(this::drop, this::endWait);
     } else {
       exchange.whenDropped(this::drop);
@@ -409,7 +409,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   @Override
   public @Nullable BufferedBody newLargeBody() {
     ForwardedRequest request = sent.element();
-    return request.isSnapshot() ? null : new BufferedBody(request.exchange(), load);
+    return request.isDownload() ? null : new BufferedBody(request.exchange(), load);
   }
 
   @Override
@@ -478,8 +478,8 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
 
   /** A write that is resent after a later one has completed could overwrite it. */
   private void giveUpOvertakenBy(ForwardedRequest completed) {
-    if (!returned.isEmpty() && completed.exchange().isWrite()) {
-      giveUp(returned, each -> each.exchange().isWrite(), retryReason);
+    if (!returned.isEmpty() && completed.exchange().request().isWrite()) {
+      giveUp(returned, each -> each.exchange().request().isWrite(), retryReason);
     }
   }
 

@@ -38,7 +38,7 @@ public final class ForwardQueues {
     if (releaseShare == null && lane.equals(Lane.WAIT)) {
       // The write cannot wait, but its condition may hold already: waiters keep nobody from a free
       // lock.
-      lane = LaneSelector.ofWrite(exchange.query(), follower.membership());
+      lane = LaneSelector.ofWrite(exchange.request().query(), follower.membership());
       releaseShare = shares.tryCharge(lane, exchange, bodies);
     }
     if (releaseShare == null) {
@@ -54,7 +54,7 @@ public final class ForwardQueues {
   }
 
   private ForwardQueue queueFor(Exchange exchange, FollowerReplica follower, Lane lane) {
-    if (!lane.isOrdered() || exchange.isWaitingWrite()) {
+    if (!lane.isOrdered() || exchange.request().isWaitingWrite()) {
       return new ForwardQueue(follower, connections, load, lane, exchange, () -> {});
     }
     return queues.computeIfAbsent(

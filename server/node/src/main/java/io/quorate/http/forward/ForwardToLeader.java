@@ -30,7 +30,7 @@ public final class ForwardToLeader implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    if (ForwardedHeaders.isForwarded(exchange.headers())) {
+    if (exchange.request().isForwarded()) {
       redirect.handle(exchange); // prevents forwarding loops
       return;
     }
@@ -42,8 +42,6 @@ public final class ForwardToLeader implements Action {
 
   @Override
   public @Nullable Response earlyRejection(Exchange exchange) {
-    return ForwardedHeaders.isForwarded(exchange.headers())
-        ? redirect.earlyRejection(exchange)
-        : null;
+    return exchange.request().isForwarded() ? redirect.earlyRejection(exchange) : null;
   }
 }

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.BodyParts;
@@ -59,11 +60,6 @@ final class ForwardedHeaders {
 
   private ForwardedHeaders() {}
 
-  /** Whether another node has already forwarded the request. */
-  static boolean isForwarded(HttpHeaders headers) {
-    return headers.contains(Exchange.FORWARDED);
-  }
-
   /**
    * Builds the request to the leader.
    *
@@ -73,12 +69,12 @@ final class ForwardedHeaders {
   static FullHttpRequest request(Exchange exchange, String target, String host, byte[] body) {
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
     Set<String> excluded = new HashSet<>(NOT_SENT);
-    for (String named : exchange.headers().getAll(HttpHeaderNames.CONNECTION)) {
+    for (String named : exchange.request().headers().getAll(HttpHeaderNames.CONNECTION)) {
       for (String name : named.split(",", -1)) {
         excluded.add(name.strip().toLowerCase(Locale.ROOT));
       }
     }
-    for (Map.Entry<String, String> field : exchange.headers()) {
+    for (Map.Entry<String, String> field : exchange.request().headers()) {
       if (!excluded.contains(field.getKey().toLowerCase(Locale.ROOT))) {
         headers.add(field.getKey(), field.getValue());
       }
@@ -86,18 +82,18 @@ final class ForwardedHeaders {
     headers
         .set(HttpHeaderNames.HOST, host)
         .add(HttpHeaderNames.VIA, VIA)
-        .set(Exchange.FORWARDED, exchange.caller().forwardedFor());
-    headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
-    SequenceHeader sequence = exchange.fastPathSequence();
+        .set(Request.FORWARDED, exchange.caller().forwardedFor());
+    headers.add(HttpHeaderNames.AUTHORIZATION, exchange.request().authorizations());
+    SequenceHeader sequence = exchange.request().sequence();
     if (sequence != null) {
       headers.add(SequenceHeader.NAME, sequence.toString());
     }
-    if (body.length > 0 || exchange.announcesBody()) {
+    if (body.length > 0 || exchange.request().announcesBody()) {
       headers.set(HttpHeaderNames.CONTENT_LENGTH, body.length);
     }
     return new DefaultFullHttpRequest(
         HttpVersion.HTTP_1_1,
-        exchange.method(),
+        exchange.request().method(),
         target,
         Unpooled.wrappedBuffer(body),
         headers,

@@ -11,10 +11,10 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.BodyLimitHandler;
@@ -129,8 +129,9 @@ final class ForwardedRequest {
     this.waited = startNanos != now;
     // The leader rejects an invalid timeout, so errors are ignored here.
     this.timeoutNanos =
-        Parameters.timeoutNanos(exchange.query(), defaultTimeoutNanos, new ValidationErrors());
-    this.wait = exchange.isWaitingWrite() ? parseWait(exchange.query()) : null;
+        Parameters.timeoutNanos(
+            exchange.request().query(), defaultTimeoutNanos, new ValidationErrors());
+    this.wait = exchange.request().isWaitingWrite() ? parseWait(exchange.request().query()) : null;
     if (wait != null && !lane.equals(Lane.WAIT)) {
       this.wait = new WaitParameters(SHORTEST_WAIT_NANOS, SHORTEST_WAIT_NANOS, wait.ticket());
     }
@@ -163,10 +164,10 @@ final class ForwardedRequest {
 
   /** Guesses for a batch, which a follower does not parse. Only the pace depends on the guess. */
   private static boolean requestsValues(Exchange exchange) {
-    if (!exchange.isWrite()) {
-      return !exchange.isHead() && exchange.isKeyValueRequest();
+    if (!exchange.request().isWrite()) {
+      return !exchange.request().isHead() && exchange.request().route().isForKeys();
     }
-    return exchange.target().path().equals(Paths.BATCH)
+    return exchange.request().route() == Route.BATCH
         && ByteBufUtil.indexOf(
                 Unpooled.wrappedBuffer(GET_OPERATION), Unpooled.wrappedBuffer(exchange.body()))
             >= 0;
@@ -178,8 +179,8 @@ final class ForwardedRequest {
   }
 
   /** Whether the response may be too large to buffer. */
-  boolean isSnapshot() {
-    return exchange.target().path().equals(Paths.SNAPSHOT);
+  boolean isDownload() {
+    return exchange.request().route().streaming() == Route.Streaming.DOWNLOAD;
   }
 
   /** Whether the client wants to wait, but the lane for that was full. */
@@ -225,7 +226,7 @@ final class ForwardedRequest {
   }
 
   Urgency urgency() {
-    return Urgency.of(exchange.keepsOrFreesLock(), startNanos, deadlineNanos);
+    return Urgency.of(exchange.request().keepsOrFreesLock(), startNanos, deadlineNanos);
   }
 
   void markWaited() {
@@ -271,15 +272,14 @@ final class ForwardedRequest {
   /** Returns the path and query, with the timeout and the wait reduced to the remaining time. */
   private String target() {
     if (!waited && !probing && !isWaitCutShort()) {
-      return exchange.target().at("");
+      return exchange.request().target();
     }
     Query query =
-        wait == null ? exchange.query() : wait.resume(exchange.query(), sentNanos - startNanos);
+        wait == null
+            ? exchange.request().query()
+            : wait.resume(exchange.request().query(), sentNanos - startNanos);
     long leftMillis = probing ? 1 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
-    return exchange
-        .target()
-        .with(query.with(QueryParameter.TIMEOUT, leftMillis + "ms").text())
-        .at("");
+    return exchange.request().with(query.with(QueryParameter.TIMEOUT, leftMillis + "ms")).target();
   }
 
   /**
@@ -300,7 +300,7 @@ final class ForwardedRequest {
   }
 
   long graceNanos() {
-    return exchange.isKeyValueRequest() ? GRACE_NANOS : LONG_GRACE_NANOS;
+    return exchange.request().route().isForKeys() ? GRACE_NANOS : LONG_GRACE_NANOS;
   }
 
   /** Why the request must be resent after this response; null if the response is final. */
@@ -348,12 +348,12 @@ final class ForwardedRequest {
 
   /** The leader has responded, but this node could not keep the response. */
   void onResponseDiscarded() {
-    mayBeApplied |= exchange.isWrite();
+    mayBeApplied |= exchange.request().isWrite();
   }
 
   /** The attempt has ended without a response. */
   void onResponseLost() {
-    mayBeApplied |= exchange.isWrite();
+    mayBeApplied |= exchange.request().isWrite();
     mayApplyLate = mayBeApplied;
   }
 
@@ -363,7 +363,7 @@ final class ForwardedRequest {
 
   /** Whether both are writes, unless each names another key. A follower parses no batch. */
   boolean mayWriteSameKey(ForwardedRequest other) {
-    if (!exchange.isWrite() || !other.exchange.isWrite()) {
+    if (!exchange.request().isWrite() || !other.exchange.request().isWrite()) {
       return false;
     }
     Key key = singleKey();
@@ -373,17 +373,18 @@ final class ForwardedRequest {
 
   /** Null unless the path names a valid key. */
   private @Nullable Key singleKey() {
-    if (!exchange.target().path().startsWith(Paths.KEYS)) {
+    if (exchange.request().route().permission().keys() != Permission.Keys.IN_PATH) {
       return null;
     }
     ValidationErrors errors = new ValidationErrors();
-    Key key = exchange.key(errors);
+    Key key = exchange.request().key(errors);
     return errors.any() ? null : key;
   }
 
   /** Only writes of keys honor an idempotency key. */
   boolean mayResend() {
-    return !exchange.isWrite() || (exchange.isKeyValueRequest() && exchange.hasIdempotencyKey());
+    return !exchange.request().isWrite()
+        || (exchange.request().route().isForKeys() && exchange.request().hasIdempotencyKey());
   }
 
   /** Responds as a follower that does not forward, unless the write may have been applied. */
@@ -398,8 +399,8 @@ final class ForwardedRequest {
 
   /** Whether this is a write of keys that no leader has applied, and whose timeout has passed. */
   boolean isUnappliedAndLate() {
-    return exchange.isWrite()
-        && exchange.isKeyValueRequest()
+    return exchange.request().isWrite()
+        && exchange.request().route().isForKeys()
         && !mayBeApplied
         && !isLocal()
         && remainingNanos() <= 0;
@@ -417,7 +418,9 @@ final class ForwardedRequest {
   void giveUp(String leaderUrl, String reason) {
     release();
     // A waiting write holds up no later one.
-    if (mayApplyLate && exchange.isKeyValueRequest() && !exchange.isWaitingWrite()) {
+    if (mayApplyLate
+        && exchange.request().route().isForKeys()
+        && !exchange.request().isWaitingWrite()) {
       exchange.traffic().markWriteInDoubt();
     }
     String leader = leaderUrl.isEmpty() ? "the leader" : "the leader at " + leaderUrl;

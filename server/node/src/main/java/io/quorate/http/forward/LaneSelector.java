@@ -2,8 +2,7 @@ package io.quorate.http.forward;
 
 import io.quorate.core.data.Membership;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
-import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.QueryParameter;
@@ -20,24 +19,17 @@ final class LaneSelector {
    * @param members has the cluster's defaults; null if this node does not know them yet
    */
   static Lane select(Exchange exchange, @Nullable Membership members) {
-    if (exchange.isWaitingWrite()) {
-      return Lane.WAIT;
-    }
-    String path = exchange.target().path();
-    if (path.equals(Paths.FIGURES)) {
-      return Lane.STREAM;
-    }
-    Permission permission = exchange.match().permission();
-    if (permission == Permission.ADMIN || permission == Permission.METRICS) {
-      return Lane.CONTROL;
-    }
-    if (exchange.isWrite()) {
-      return ofWrite(exchange.query(), members);
-    }
-    if (path.equals(Paths.CONVERGENCE)) {
-      return Lane.CONVERGENCE;
-    }
-    return exchange.query().has(QueryParameter.MIN_VERSION) ? Lane.AWAITED_VERSION : Lane.READ;
+    Request request = exchange.request();
+    return switch (request.route().lanes()) {
+      case READS ->
+          request.query().has(QueryParameter.MIN_VERSION) && request.route().isForKeys()
+              ? Lane.AWAITED_VERSION
+              : Lane.READ;
+      case WRITES -> request.isWaitingWrite() ? Lane.WAIT : ofWrite(request.query(), members);
+      case CONVERGENCE -> Lane.CONVERGENCE;
+      case STREAMS -> Lane.STREAM;
+      case CONTROL -> Lane.CONTROL;
+    };
   }
 
   static Lane ofWrite(Query query, @Nullable Membership members) {

@@ -56,7 +56,8 @@ final class LaneShares {
     synchronized (this) {
       Usage usage = lanes.computeIfAbsent(lane, unused -> new Usage());
       // A small quorum does not cost a renewal the reserve that the budgets keep for it.
-      boolean hasReserve = lane.kind() == Lane.Kind.LOW_QUORUM && exchange.isRenewalOrDelete();
+      boolean hasReserve =
+          lane.kind() == Lane.Kind.LOW_QUORUM && exchange.request().isRenewalOrDelete();
       if (!hasPlace(usage, caller) || !(hasReserve || hasMemory(usage, exchange, bodies))) {
         return null;
       }

@@ -39,7 +39,7 @@ public final class RedirectToLeader implements Action {
     // The leader rejects an invalid timeout, so errors are ignored here.
     long timeoutNanos =
         Parameters.timeoutNanos(
-            exchange.query(), follower.defaultTimeoutNanos(), new ValidationErrors());
+            exchange.request().query(), follower.defaultTimeoutNanos(), new ValidationErrors());
     AsyncResponse.afterWait(
         exchange,
         0,

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.access.Login;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
 import io.quorate.peer.connect.ConnectionFailure;
 import java.util.Objects;
@@ -85,10 +86,10 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
 
   private FullHttpRequest request(String target, String host) {
     FullHttpRequest request = ForwardedHeaders.request(exchange, target, host, new byte[0]);
-    if (exchange.caller().hasNodeCertificate() && exchange.login().equals(Login.NODE)) {
+    if (exchange.caller().hasNodeCertificate() && exchange.request().login().equals(Login.NODE)) {
       // A certificate cannot be passed on. This node's own has the same rights, but counts only in
       // a request that is not marked as forwarded.
-      request.headers().remove(HttpHeaderNames.VIA).remove(Exchange.FORWARDED);
+      request.headers().remove(HttpHeaderNames.VIA).remove(Request.FORWARDED);
     }
     return request.setMethod(HttpMethod.GET);
   }

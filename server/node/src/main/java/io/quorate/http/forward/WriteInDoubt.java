@@ -16,7 +16,7 @@ final class WriteInDoubt {
 
   /** Whether the request must be refused. A renewal may overtake, so that its lock survives. */
   static boolean blocks(Exchange exchange) {
-    return exchange.traffic().hasWriteInDoubt() && exchange.keepsWriteOrder();
+    return exchange.traffic().hasWriteInDoubt() && exchange.request().keepsWriteOrder();
   }
 
   static void refuse(Exchange exchange) {

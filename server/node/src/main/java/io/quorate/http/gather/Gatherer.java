@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Requests a report from all other members in parallel, and needs no leader for that. Each member
@@ -28,16 +27,15 @@ public final class Gatherer {
 
   static final int MAX_CONCURRENT = 16;
 
-  private final @Nullable LeaderConnections connections;
+  private final LeaderConnections connections;
   private final MemoryAccount memory;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
   private final SilentMembers silent = new SilentMembers();
 
   /**
-   * @param connections null for a server that forwards no requests
    * @param memory for the reports that wait for those of slower members
    */
-  public Gatherer(@Nullable LeaderConnections connections, MemoryAccount memory) {
+  public Gatherer(LeaderConnections connections, MemoryAccount memory) {
     this.connections = connections;
     this.memory = memory;
   }
@@ -55,7 +53,7 @@ public final class Gatherer {
       Function<List<MemberReport>, Response> merge) {
     MemberDirectory directory = node.memberDirectory();
     CompletionStage<List<MemberReport>> reports;
-    if (Parameters.flag(exchange.query(), QueryParameter.LOCAL, new ValidationErrors())) {
+    if (Parameters.flag(exchange.request().query(), QueryParameter.LOCAL, new ValidationErrors())) {
       reports = directory.list().thenApply(Gatherer::onlySelf);
     } else if (permits.tryAcquire()) {
       reports =

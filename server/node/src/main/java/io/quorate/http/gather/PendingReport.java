@@ -10,7 +10,6 @@ import io.quorate.replication.api.KnownMember;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The wait for one member's report. Owned by the event loop of the client's connection. */
 final class PendingReport implements ReportRequest.Listener {
@@ -41,11 +40,9 @@ final class PendingReport implements ReportRequest.Listener {
     this.memory = memory;
   }
 
-  void start(@Nullable LeaderConnections connections, String target) {
+  void start(LeaderConnections connections, String target) {
     if (member.self()) {
       complete(State.OK, "");
-    } else if (connections == null) {
-      complete(State.UNREACHABLE, "this node forwards no requests");
     } else {
       send(new ReportRequest(connections, exchange, member.url(), this), target);
     }

@@ -49,7 +49,7 @@ public final class MetricsAction implements Action {
   public void handle(Exchange exchange) {
     boolean openMetrics =
         AcceptHeader.prefers(
-            exchange.headers().getAll(HttpHeaderNames.ACCEPT),
+            exchange.request().headers().getAll(HttpHeaderNames.ACCEPT),
             "application/openmetrics-text",
             "text/plain");
     AsyncResponse.respond(

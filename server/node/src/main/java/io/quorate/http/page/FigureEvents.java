@@ -70,7 +70,7 @@ final class FigureEvents implements BodyParts {
     this.credentials = credentials;
     this.loop = exchange.loop();
     this.permit = permit;
-    this.unregister = credentials.onRevocation(exchange.login(), () -> ended = true);
+    this.unregister = credentials.onRevocation(exchange.request().login(), () -> ended = true);
   }
 
   @Override

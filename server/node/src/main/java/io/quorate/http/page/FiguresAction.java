@@ -32,7 +32,7 @@ public final class FiguresAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    if (exchange.isHead()) {
+    if (exchange.request().isHead()) {
       exchange.respond(WatchAction.events(EmptyBodyParts.INSTANCE));
       return;
     }

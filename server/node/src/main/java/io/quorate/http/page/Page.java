@@ -9,6 +9,7 @@ import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.text.AcceptHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -19,9 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Also serves the OpenAPI description.
  */
 public final class Page {
-
-  /** Path prefix of the page's assets. */
-  public static final String FILES = "/page/";
 
   private static final String INDEX = "index.html";
 
@@ -47,10 +45,11 @@ public final class Page {
 
   /** Serves the page to clients that prefer HTML. Other clients get 404. */
   public static void serve(Exchange exchange) {
-    boolean isRead = exchange.method().equals(HttpMethod.GET) || exchange.isHead();
+    boolean isRead =
+        exchange.request().method().equals(HttpMethod.GET) || exchange.request().isHead();
     if (isRead
         && AcceptHeader.prefers(
-            exchange.headers().getAll("accept"), "text/html", "application/json")) {
+            exchange.request().headers().getAll("accept"), "text/html", "application/json")) {
       exchange.respond(file(INDEX).with(POLICY));
     } else {
       exchange.refuse(Problem.of(ErrorCode.NOT_FOUND, "there is nothing at /"));
@@ -59,13 +58,17 @@ public final class Page {
 
   /** Serves one of the page's assets. */
   public static void serveFile(Exchange exchange) {
-    String path = exchange.target().path();
-    String name = path.substring(FILES.length());
-    if (name.matches("[a-z-]+\\.[a-z]+") && Page.class.getResource(name) != null) {
+    String name = exchange.request().subpath();
+    if (isAsset(name)) {
       exchange.respond(file(name));
     } else {
-      exchange.refuse(Problem.of(ErrorCode.NOT_FOUND, "there is nothing at " + path));
+      exchange.refuse(
+          Problem.of(ErrorCode.NOT_FOUND, "there is nothing at " + Route.PAGE_FILE.path() + name));
     }
+  }
+
+  private static boolean isAsset(String name) {
+    return name.matches("[a-z-]+\\.[a-z]+") && Page.class.getResource(name) != null;
   }
 
   /** Serves the OpenAPI description. */

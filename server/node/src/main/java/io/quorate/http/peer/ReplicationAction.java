@@ -7,7 +7,6 @@ import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.PercentEncoding;
@@ -34,7 +33,7 @@ public final class ReplicationAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     exchange.traffic().markUsedByLeader();
-    String path = exchange.target().path().substring(Paths.REPLICATION.length());
+    String path = exchange.request().subpath();
     ByteBuf body = exchange.retainBody();
     int bytes = body.readableBytes();
     exchange.traffic().addUnpersisted(bytes);
@@ -43,10 +42,13 @@ public final class ReplicationAction implements Action {
         replica
             .node()
             .onReplication(
-                path, exchange.headers().get(NodeServices.FORMATS), exchange.cluster(), body),
+                path,
+                exchange.request().headers().get(NodeServices.FORMATS),
+                exchange.request().cluster(),
+                body),
         reply -> {
           exchange.traffic().addUnpersisted(-bytes);
-          return toResponse(exchange, path, reply);
+          return toResponse(exchange, reply);
         });
   }
 
@@ -54,7 +56,7 @@ public final class ReplicationAction implements Action {
    * Errors that have no body in the replication format become problem responses, as on all other
    * paths.
    */
-  private static Response toResponse(Exchange exchange, String path, ReplicationResponse reply) {
+  private static Response toResponse(Exchange exchange, ReplicationResponse reply) {
     Runnable onDisconnect = reply.onDisconnect();
     if (onDisconnect != null) {
       exchange.traffic().whenClosed(onDisconnect);
@@ -65,13 +67,13 @@ public final class ReplicationAction implements Action {
       return exchange.refusal(
           Problem.of(
               ErrorCode.NOT_FOUND,
-              "there is nothing at " + PercentEncoding.excerpt(Paths.REPLICATION + path)));
+              "there is nothing at " + PercentEncoding.excerpt(exchange.request().path())));
     }
     if (status.equals(HttpResponseStatus.BAD_REQUEST)) {
       reply.body().release();
       return exchange.refusal(
           Problem.badRequest(
-              "the body is not a valid request from a node to " + Paths.REPLICATION + path));
+              "the body is not a valid request from a node to " + exchange.request().path()));
     }
     Response response = Response.of(status, Response.OCTETS, reply.body());
     String cluster = reply.cluster();

@@ -77,9 +77,10 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     if (exchange.match().permission() == Permission.NODE) {
       connection.markUsedByLeader(); // before its body, so that it is not closed for lack of memory
     }
-    long declared = exchange.declaredLength();
+    long declared = exchange.request().declaredLength();
     if (budget != null && declared != 0) {
-      boolean pooled = exchange.isPeerRequest() && declared > 0 && declared <= MAX_POOLED_BYTES;
+      boolean pooled =
+          exchange.request().isPeerRequest() && declared > 0 && declared <= MAX_POOLED_BYTES;
       body = pooled ? ctx.alloc().directBuffer(0) : Unpooled.buffer(0);
     }
     if (declared <= 0 || grow((int) Math.min(declared, INITIAL_BYTES))) {
@@ -101,7 +102,8 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
       refusal = append(exchange, part.content());
     }
     if (refusal == null && part instanceof LastHttpContent) {
-      if (exchange.declaredLength() < 0 || length == exchange.declaredLength()) {
+      if (exchange.request().declaredLength() < 0
+          || length == exchange.request().declaredLength()) {
         fireComplete(ctx, exchange);
         return;
       }
@@ -137,7 +139,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
       return BodyLimitHandler.refusal(exchange);
     }
     if (budget != null && length + more > body.capacity()) {
-      long declared = exchange.declaredLength();
+      long declared = exchange.request().declaredLength();
       long maxBytes = declared < 0 ? limit : declared;
       long grown = body.isDirect() ? maxBytes : Math.max(length + more, 2L * body.capacity());
       if (!grow((int) (grown > maxBytes / 2 ? maxBytes : grown))) {

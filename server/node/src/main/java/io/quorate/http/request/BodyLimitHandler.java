@@ -20,11 +20,11 @@ public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     if (message instanceof Exchange exchange) {
       MemoryAccount budget = exchange.match().budget();
-      if (exchange.declaredLength() > exchange.match().maxBodyBytes()) {
+      if (exchange.request().declaredLength() > exchange.match().maxBodyBytes()) {
         exchange.respond(refusal(exchange).closing());
         return;
       }
-      if (budget != null && !budget.fits(exchange.declaredLength())) {
+      if (budget != null && !budget.fits(exchange.request().declaredLength())) {
         exchange.respond(overBudget(exchange).closing());
         return;
       }

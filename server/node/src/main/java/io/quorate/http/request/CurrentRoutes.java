@@ -43,7 +43,7 @@ public final class CurrentRoutes {
 
   /** Passes a complete request to the current role, whichever role it was matched in. */
   public void dispatch(Exchange exchange) {
-    get().routes().find(exchange.method(), exchange.target().path()).action().handle(exchange);
+    get().routes().match(exchange.request().route()).action().handle(exchange);
   }
 
   public RoleRoutes get() {

@@ -21,15 +21,14 @@ public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    if (message instanceof Exchange exchange
-        && exchange.head().protocolVersion().isKeepAliveDefault()) {
-      String expected = exchange.headers().get(HttpHeaderNames.EXPECT);
+    if (message instanceof Exchange exchange && exchange.request().isHttp11()) {
+      String expected = exchange.request().headers().get(HttpHeaderNames.EXPECT);
       Response refusal = expected == null ? null : refusal(exchange, expected);
       if (refusal != null) {
         exchange.respond(refusal.closing());
         return;
       }
-      if (expected != null && exchange.announcesBody()) {
+      if (expected != null && exchange.request().announcesBody()) {
         exchange.sendContinue();
       }
     }

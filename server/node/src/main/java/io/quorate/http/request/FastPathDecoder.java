@@ -2,14 +2,15 @@ package io.quorate.http.request;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpMethod;
-import io.quorate.access.Login;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.FastPathRequest.Form;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Request;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
 import io.quorate.memory.MemoryAccount;
+import io.quorate.peer.format.ReplicationFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +33,13 @@ public final class FastPathDecoder {
   public static FastPathDecoder of(Routes routes, HttpOptions options) {
     return new FastPathDecoder(
         Math.min(options.heads().maxInitialLineBytes(), options.heads().maxHeaderBytes()),
-        Form.of(routes, HttpMethod.GET, Paths.KEYS),
-        Form.of(routes, HttpMethod.PUT, Paths.KEYS),
-        Form.of(routes, HttpMethod.POST, Paths.APPEND),
-        Form.of(routes, HttpMethod.HEAD, Paths.KEYS),
-        Form.of(routes, HttpMethod.DELETE, Paths.KEYS),
-        Form.of(routes, HttpMethod.POST, Paths.BATCH),
-        Form.of(routes, HttpMethod.POST, Paths.WRITE_LIST));
+        Form.of(routes, Route.READ_KEY, HttpMethod.GET, ""),
+        Form.of(routes, Route.PUT_KEY, HttpMethod.PUT, ""),
+        Form.of(routes, Route.REPLICATION, HttpMethod.POST, ReplicationFormat.APPEND),
+        Form.of(routes, Route.READ_KEY, HttpMethod.HEAD, ""),
+        Form.of(routes, Route.DELETE_KEY, HttpMethod.DELETE, ""),
+        Form.of(routes, Route.BATCH, HttpMethod.POST, ""),
+        Form.of(routes, Route.WRITE_LIST, HttpMethod.POST, ""));
   }
 
   /** Returns an instance with the fast path disabled. */
@@ -54,7 +55,7 @@ public final class FastPathDecoder {
   public @Nullable FastPathRequest read(ByteBuf in, Caller caller) {
     FastPathHeadParser head = FastPathHeadParser.ofThisThread();
     Form form = head.read(in, forms, maxHeadBytes);
-    if (form == null || (form.fromClient() && !head.hasAllowedHost(caller))) {
+    if (form == null || (form.route().isForKeys() && !head.hasAllowedHost(caller))) {
       return null;
     }
     int bodyBytes = Math.max(0, head.contentLength());
@@ -67,17 +68,7 @@ public final class FastPathDecoder {
       body = new byte[bodyBytes];
       in.readBytes(body);
     }
-    Login login = head.login(caller);
-    return new FastPathRequest(
-        form,
-        form.hasKey() ? head.key() : null,
-        head.query(),
-        head.headers(),
-        body,
-        login,
-        head.hasLogin() ? caller.lastAuthorization() : EMPTY,
-        head.cluster(),
-        head.sequence());
+    return new FastPathRequest(new Request(form, head, caller), form.match(), body);
   }
 
   private static boolean acceptsBody(Routes.Match match, int bodyBytes) {

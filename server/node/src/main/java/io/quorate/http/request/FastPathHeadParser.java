@@ -11,6 +11,7 @@ import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.FastPathRequest.Form;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.Query;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Field names and keep-alive may be in any letter case; SP is a space, visible is 0x21 to 0x7e.
  * Each thread has one instance: its results are valid until the thread parses the next head.
  */
-public final class FastPathHeadParser {
+public final class FastPathHeadParser implements FastPathRequest.Head {
 
   /** Size of the first copy, which covers most heads. */
   private static final int INITIAL_BYTES = 512;
@@ -103,7 +104,7 @@ public final class FastPathHeadParser {
   private boolean hostSeen;
   private int hostStart;
   private int hostEnd;
-  private HttpHeaders headers = FastPathRequest.NO_HEADERS;
+  private HttpHeaders headers = Request.NO_HEADERS;
   private int contentLength;
   private int loginStart;
 
@@ -174,8 +175,8 @@ public final class FastPathHeadParser {
     return at;
   }
 
-  /** The declared length of the body; -1 if there is no body. */
-  int contentLength() {
+  @Override
+  public int contentLength() {
     return contentLength;
   }
 
@@ -184,36 +185,43 @@ public final class FastPathHeadParser {
     return caller.mayUseHost(bytes, hostStart, hostEnd);
   }
 
-  /** Whether the head has an Authorization header. */
-  boolean hasLogin() {
+  @Override
+  public boolean hasLogin() {
     return loginEnd > 0;
   }
 
-  /** Returns the caller's identity. */
-  Login login(Caller caller) {
+  @Override
+  public Login login(Caller caller) {
     return !hasLogin() ? caller.login() : caller.login(bytes, loginStart, loginEnd);
   }
 
-  /** The value of Quorate-Cluster; null if there is none. */
-  @Nullable String cluster() {
+  @Override
+  public @Nullable String cluster() {
     return clusterSeen ? lastCluster : null;
   }
 
-  @Nullable SequenceHeader sequence() {
+  @Override
+  public @Nullable SequenceHeader sequence() {
     return sequence;
   }
 
-  /** The Accept header, unless it accepts anything. */
-  HttpHeaders headers() {
+  @Override
+  public @Nullable String forwardedFor() {
+    return null;
+  }
+
+  @Override
+  public HttpHeaders headers() {
     return headers;
   }
 
-  /** The key, still percent-encoded. */
-  byte[] key() {
+  @Override
+  public byte[] key() {
     return Arrays.copyOfRange(bytes, keyStart, keyEnd);
   }
 
-  Query query() {
+  @Override
+  public Query query() {
     if (queryEnd == keyEnd) {
       return Query.NONE;
     }
@@ -243,13 +251,13 @@ public final class FastPathHeadParser {
     keyEnd = at;
     queryEnd = at;
     hostSeen = false;
-    headers = FastPathRequest.NO_HEADERS;
+    headers = Request.NO_HEADERS;
     clusterSeen = false;
     sequence = null;
     contentLength = -1;
     loginEnd = 0;
     if ((form.hasKey() && !consumeKey())
-        || (form.fromClient() && !consumeQuery())
+        || (form.route().isForKeys() && !consumeQuery())
         || !consume(END_OF_LINE)) {
       return false;
     }

@@ -4,8 +4,8 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,7 @@ final class HeadSize {
 
   /** Returns the error if this complete head is too large, otherwise null. */
   @Nullable TooLongFrameException check(HttpRequest head) {
-    if (head.headers().contains(Exchange.FORWARDED)) {
+    if (head.headers().contains(Request.FORWARDED)) {
       return null;
     }
     if (lineBytes > limits.maxInitialLineBytes()) {

@@ -45,7 +45,7 @@ public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void onPart(Exchange exchange, int bytes) {
-    if (exchange.isPeerRequest()) {
+    if (exchange.request().isPeerRequest()) {
       counts.transferBytes.add(bytes);
     }
     long now = System.nanoTime();
@@ -54,8 +54,11 @@ public final class ProgressReportHandler extends ChannelInboundHandlerAdapter {
     }
     reportedNanos = now;
     exchange.match().action().onBodyProgress();
-    if (exchange.head().protocolVersion().isKeepAliveDefault()
-        && exchange.headers().containsValue(HttpHeaderNames.CONNECTION, Formats.PROGRESS, true)) {
+    if (exchange.request().isHttp11()
+        && exchange
+            .request()
+            .headers()
+            .containsValue(HttpHeaderNames.CONNECTION, Formats.PROGRESS, true)) {
 
       exchange.sendContinue();
     }

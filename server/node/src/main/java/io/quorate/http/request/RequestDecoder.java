@@ -18,7 +18,8 @@ import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Request;
+import io.quorate.http.exchange.Router;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   private static final long SHORT_LINE_BYTES = 512;
 
   private final CurrentRoutes currentRoutes;
+  private final Router router;
   private final Caller caller;
   private final LineValidator validator = new LineValidator();
   private final HeadSize headSize;
@@ -85,6 +87,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
             .setStrictLineParsing(true)
             .setUseRfc9112TransferEncoding(true));
     this.currentRoutes = currentRoutes;
+    this.router = Router.of(options);
     this.caller = caller;
     this.headSize = new HeadSize(options.heads());
     this.timeout = new ReceiveTimeout(options.timeouts(), this::failPartialRequest);
@@ -94,6 +97,13 @@ public final class RequestDecoder extends HttpRequestDecoder {
   public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
     super.handlerAdded(ctx);
     context = ctx;
+  }
+
+  /** Finds the route of a head that this decoder has just emitted. */
+  public Request classify(HttpRequest head) {
+    Request request = new Request(head, router, caller);
+    fromPeer = request.isPeerRequest();
+    return request;
   }
 
   public boolean isPaused() {
@@ -246,7 +256,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
       state = State.BODY_START;
       validator.beginTrailers();
       chunkLines = HttpUtil.isTransferEncodingChunked(head) ? new ChunkLineValidator() : null;
-      fromPeer = head.uri().startsWith(Paths.REPLICATION);
+
       timeout.cancel();
     }
   }

@@ -24,9 +24,9 @@ public record BackupReport(HttpCounts counts, Action status) implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    String age = exchange.headers().get(HEADER, "");
+    String age = exchange.request().headers().get(HEADER, "");
     // A backup needs this role, and a lesser token must not silence the alert.
-    if (AGE.matcher(age).matches() && exchange.login().role() == Role.ADMIN) {
+    if (AGE.matcher(age).matches() && exchange.request().login().role() == Role.ADMIN) {
       counts.backupMillis.set(System.currentTimeMillis() - Long.parseLong(age));
     }
     status.handle(exchange);

@@ -31,7 +31,8 @@ public final class ConvergenceAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    long timeoutNanos =
+        Parameters.timeoutNanos(exchange.request().query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else {

@@ -69,7 +69,7 @@ public final class NodeActions {
   /** Reports readiness. Only authorized callers get the reason. */
   public void ready(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    long maxLag = Parameters.maxLag(exchange.query(), errors);
+    long maxLag = Parameters.maxLag(exchange.request().query(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
@@ -138,12 +138,12 @@ public final class NodeActions {
   /** Corrupts stored data. Served only if fault injection is enabled. */
   public void alter(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Key key = PercentEncoding.key(exchange.query().encodedParameter("key"), errors);
+    Key key = PercentEncoding.key(exchange.request().query().encodedParameter("key"), errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
     }
-    String what = exchange.query().encodedParameter("what");
+    String what = exchange.request().query().encodedParameter("what");
     for (Alteration alteration : Alteration.values()) {
       if (alteration.name().toLowerCase(Locale.ROOT).equals(what)) {
         AsyncResponse.respond(
@@ -159,8 +159,8 @@ public final class NodeActions {
   /** Cuts or restores the link to a peer. Served only if fault injection is enabled. */
   public void cut(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    String to = exchange.query().undeclared("to", errors);
-    String cut = exchange.query().undeclared("cut", errors);
+    String to = exchange.request().query().undeclared("to", errors);
+    String cut = exchange.request().query().undeclared("cut", errors);
     Optional<HttpUrl> url = HttpUrl.parse(to == null ? "" : to);
     if (url.isEmpty()) {
       errors.badRequest("to takes the URL of another node");

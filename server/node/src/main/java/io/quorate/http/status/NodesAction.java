@@ -6,8 +6,8 @@ import io.quorate.client.http.JsonObject;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.gather.Gatherer;
 import io.quorate.http.gather.MemberReport;
 import io.quorate.http.text.JsonText;
@@ -41,7 +41,7 @@ public final class NodesAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Parameters.flag(exchange.query(), QueryParameter.LOCAL, errors);
+    Parameters.flag(exchange.request().query(), QueryParameter.LOCAL, errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
@@ -56,7 +56,7 @@ public final class NodesAction implements Action {
     gatherer.gather(
         exchange,
         replica.node(),
-        Paths.STATUS,
+        Route.STATUS.path(),
         members -> Response.json(merge(members, ownStatus)));
   }
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The query parameters of the API. Each is spelled as its constant in lower case. {@code
- * RouteParameters} says which route takes which.
+ * The query parameters of the API. Each is spelled as its constant in lower case. {@code Route}
+ * says which route takes which.
  */
 public enum QueryParameter {
   W,

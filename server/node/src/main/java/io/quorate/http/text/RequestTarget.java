@@ -3,12 +3,8 @@ package io.quorate.http.text;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 
-/**
- * A request target, still percent-encoded.
- *
- * @param raw the path and query as received, beginning with a slash
- */
-public record RequestTarget(String raw, String path, Query query) {
+/** A request target, still percent-encoded. */
+public record RequestTarget(String path, Query query) {
 
   private static final List<String> SCHEMES = List.of("http://", "https://");
 
@@ -17,23 +13,8 @@ public record RequestTarget(String raw, String path, Query query) {
     String raw = uri.startsWith("/") ? uri : originForm(uri);
     int question = raw.indexOf('?');
     return question < 0
-        ? new RequestTarget(raw, raw, Query.NONE)
-        : new RequestTarget(
-            raw, raw.substring(0, question), new Query(raw.substring(question + 1)));
-  }
-
-  /** The same path with another query. */
-  public RequestTarget with(String otherQuery) {
-    return of(path + '?' + otherQuery);
-  }
-
-  /**
-   * Returns the URL of this target on another node, for a Location header.
-   *
-   * @param url the node's URL, without a trailing slash
-   */
-  public String at(String url) {
-    return url + PercentEncoding.printable(raw);
+        ? new RequestTarget(raw, Query.NONE)
+        : new RequestTarget(raw.substring(0, question), new Query(raw.substring(question + 1)));
   }
 
   /**

@@ -47,7 +47,7 @@ public final class UsageAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    UsageScan scan = parse(exchange.query(), errors);
+    UsageScan scan = parse(exchange.request().query(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (permits.tryAcquire()) {

@@ -74,9 +74,9 @@ public final class WatchAction implements Action {
     WatchRequest request = WatchRequest.of(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (!exchange.login().covers(request.keys().commonPrefix())) {
+    } else if (!exchange.request().login().covers(request.keys().commonPrefix())) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
-    } else if (exchange.isHead()) {
+    } else if (exchange.request().isHead()) {
       exchange.respond(events(EmptyBodyParts.INSTANCE));
     } else {
       if (exchange instanceof SampledExchange sampled) {
@@ -99,7 +99,8 @@ public final class WatchAction implements Action {
   }
 
   private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
-    long keyBytes = exchange.method().equals(HttpMethod.POST) ? request.keys().footprintBytes() : 0;
+    long keyBytes =
+        exchange.request().method().equals(HttpMethod.POST) ? request.keys().footprintBytes() : 0;
     if (!permit.reserve(keyBytes, exchange.traffic())) {
       permit.release();
       exchange.refuse(
@@ -132,7 +133,7 @@ public final class WatchAction implements Action {
       }
       Runnable unregister =
           credentials.onRevocation(
-              exchange.login(),
+              exchange.request().login(),
               () ->
                   begun.stream().end(ErrorCode.UNAUTHENTICATED, "the client's token was revoked"));
       var parts =

@@ -39,8 +39,8 @@ record WatchRequest(
   private static final long MIN_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   static WatchRequest of(Exchange exchange, ValidationErrors errors) {
-    Query query = exchange.query();
-    boolean listed = exchange.method().equals(HttpMethod.POST);
+    Query query = exchange.request().query();
+    boolean listed = exchange.request().method().equals(HttpMethod.POST);
     WatchedKeys keys = listed ? listedKeys(exchange, errors) : keys(query, errors);
     Optional<Revision> from = Parameters.revision(query, QueryParameter.FROM, errors);
     Optional<Revision> after = Parameters.revision(query, QueryParameter.AFTER, errors);
@@ -55,11 +55,14 @@ record WatchRequest(
         start,
         heartbeatNanos(query, errors),
         listed && Parameters.flag(query, QueryParameter.DRY_RUN, errors),
-        !listed && AcceptHeader.prefersEvents(exchange.headers().getAll(HttpHeaderNames.ACCEPT)));
+        !listed
+            && AcceptHeader.prefersEvents(
+                exchange.request().headers().getAll(HttpHeaderNames.ACCEPT)));
   }
 
   private static WatchedKeys listedKeys(Exchange exchange, ValidationErrors errors) {
-    if (exchange.query().has(QueryParameter.KEY) || exchange.query().has(QueryParameter.PREFIX)) {
+    if (exchange.request().query().has(QueryParameter.KEY)
+        || exchange.request().query().has(QueryParameter.PREFIX)) {
       errors.badRequest("key and prefix are parameters of GET; with POST, list them in the body");
     }
     return WatchedKeysParser.parse(exchange.body(), errors);
@@ -87,7 +90,7 @@ record WatchRequest(
 
   /** The header overrides {@code from}, because the URL stays the same on every reconnect. */
   private static Optional<Revision> lastEventId(Exchange exchange, ValidationErrors errors) {
-    List<String> sent = exchange.headers().getAll(LAST_EVENT_ID);
+    List<String> sent = exchange.request().headers().getAll(LAST_EVENT_ID);
     if (sent.size() > 1) {
       return errors.badRequest(
           LAST_EVENT_ID + " occurs more than once; send it once", Optional.empty());

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.text.AsciiBuilder;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +101,9 @@ public final class ExcessConnectionHandler extends ChannelInboundHandlerAdapter 
         switch (exchange.match().permission()) {
           case NOTHING -> true;
           case METRICS, ADMIN ->
-              !exchange.target().path().equals(Paths.FIGURES) && limit.admitOperator(channel);
-          default -> exchange.isRenewalOrDelete() && limit.admitWithoutMemory(channel);
+              exchange.request().route().streaming() != Route.Streaming.EVENTS
+                  && limit.admitOperator(channel);
+          default -> exchange.request().isRenewalOrDelete() && limit.admitWithoutMemory(channel);
         };
     if (admitted) {
       pipelining.closeAfterLast();

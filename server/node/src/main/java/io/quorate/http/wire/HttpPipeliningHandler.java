@@ -19,10 +19,12 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.LoopTurns;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.WaitBudget;
 import io.quorate.http.request.CurrentRoutes;
+import io.quorate.http.request.HeadValidator;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -117,25 +119,16 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (startsRequest(message) && !traffic.isUsedByLeader()) {
       pacer.onRequest();
     }
-    if (message instanceof FastPathRequest request) {
-      Exchange exchange =
-          isSampling()
-              ? new SampledExchange(this, request, counts.activity)
-              : new Exchange(this, request);
-      pending.add(exchange);
+    if (message instanceof FastPathRequest complete) {
+      Exchange exchange = begin(complete.request());
+      exchange.match(complete.match());
+      exchange.body(complete.body());
       dispatchFastPath(exchange);
       pauseIfDue(ctx);
       return;
     }
     if (message instanceof HttpRequest head) {
-      Exchange exchange =
-          isSampling()
-              ? new SampledExchange(this, head, counts.activity)
-              : new Exchange(this, head);
-      closing = !exchange.keepAlive();
-      receiving = exchange;
-      pending.add(exchange);
-      ctx.fireChannelRead(exchange);
+      onHead(ctx, head);
       return;
     }
     if (message instanceof LastHttpContent) {
@@ -145,8 +138,25 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     pauseIfDue(ctx);
   }
 
-  private boolean isSampling() {
-    return counts.activity.current() != null;
+  private Exchange begin(Request request) {
+    Exchange exchange =
+        counts.activity.current() == null
+            ? new Exchange(this, request)
+            : new SampledExchange(this, request, counts.activity);
+    pending.add(exchange);
+    return exchange;
+  }
+
+  private void onHead(ChannelHandlerContext ctx, HttpRequest head) {
+    Exchange exchange = begin(decoder.classify(head));
+    closing = !exchange.request().keepAlive();
+    receiving = exchange;
+    Problem invalid = HeadValidator.validate(head);
+    if (invalid == null) {
+      ctx.fireChannelRead(exchange);
+    } else {
+      exchange.respond(invalid.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
+    }
   }
 
   void checkFastPathWith(ExcessConnectionHandler handler) {
@@ -451,8 +461,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       pending.removeFirst(response);
       boolean last =
           response.closes()
-              || !first.keepAlive()
-              || (response.parts() != null && !first.supportsChunked())
+              || !first.request().keepAlive()
+              || (response.parts() != null && !first.request().isHttp11())
               || ((closing || traffic.isDraining()) && pending.isEmpty());
       writer.add(ctx, first, response, last);
       if (inputShutdown) {

@@ -26,6 +26,6 @@ public final class LoadLimitHandler extends ChannelInboundHandlerAdapter {
     }
     Exchange exchange = (Exchange) message;
     Response refusal = exchange.refusal(problem);
-    exchange.respond(exchange.announcesBody() ? refusal.closing() : refusal);
+    exchange.respond(exchange.request().announcesBody() ? refusal.closing() : refusal);
   }
 }

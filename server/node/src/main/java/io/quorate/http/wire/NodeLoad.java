@@ -91,7 +91,7 @@ public final class NodeLoad {
 
   /** Returns the problem if this request must be rejected, otherwise null. */
   @Nullable Problem refusal(Exchange exchange) {
-    if (requests.get() >= maxRequests && exchange.isKeyValueRequest()) {
+    if (requests.get() >= maxRequests && exchange.request().route().isForKeys()) {
       return Problem.of(
           ErrorCode.TOO_MANY_REQUESTS,
           maxRequests + " requests are waiting for their responses, which is the limit");
@@ -103,7 +103,7 @@ public final class NodeLoad {
               + maxResponseBytes
               + " bytes are waiting for clients to read them, which is the limit");
     }
-    if (memory.handoffs().isFull() && exchange.isWrite() && yieldsMemory(exchange)) {
+    if (memory.handoffs().isFull() && exchange.request().isWrite() && yieldsMemory(exchange)) {
       return Problem.of(
           ErrorCode.TOO_MANY_REQUESTS,
           "writes arrive faster than the leader takes them, and fill their share of memory");
@@ -112,16 +112,16 @@ public final class NodeLoad {
   }
 
   private static boolean yieldsMemory(Exchange exchange) {
-    return exchange.isKeyValueRequest() && !exchange.isRenewalOrDelete();
+    return exchange.request().route().isForKeys() && !exchange.request().isRenewalOrDelete();
   }
 
   /** Replaces the large response to a read of keys with a refusal if it does not fit. */
   Response limit(Exchange exchange, Response response) {
     long bytes = response.retainedBytes();
     if (bytes <= SMALL_RESPONSE_BYTES
-        || (exchange.isWrite() && !exchange.isReadOnlyBatch())
-        || exchange.isHead()
-        || !exchange.isKeyValueRequest()
+        || (exchange.request().isWrite() && !exchange.isReadOnlyBatch())
+        || exchange.request().isHead()
+        || !exchange.request().route().isForKeys()
         || hasCapacityFor(exchange)) {
       return response;
     }
@@ -137,7 +137,7 @@ public final class NodeLoad {
     if (responses.isShort() || responseBuffers.isShort()) {
       return false;
     }
-    return !read.isForwarded() || responses.usedBytes() < maxResponseBytes / 2;
+    return !read.request().isForwarded() || responses.usedBytes() < maxResponseBytes / 2;
   }
 
   public static Problem largeResponsesFull() {
@@ -153,13 +153,13 @@ public final class NodeLoad {
    * @param receivedBytes what the response is already charged
    */
   public boolean admitsMoreOfRelayed(Exchange exchange, long receivedBytes) {
-    if (!exchange.isKeyValueRequest()) {
+    if (!exchange.request().route().isForKeys()) {
       return true;
     }
     if (memory.isOverdrawn()) {
       return false;
     }
-    if (exchange.isWrite()) {
+    if (exchange.request().isWrite()) {
       return (responses.usedBytes() - receivedBytes) / 2 < maxResponseBytes;
     }
     responses.release(receivedBytes);

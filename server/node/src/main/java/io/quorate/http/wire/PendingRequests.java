@@ -72,8 +72,12 @@ final class PendingRequests {
   boolean hasWriteBefore(Exchange exchange) {
     return queue.stream()
         .takeWhile(each -> !each.equals(exchange))
-        .filter(each -> !each.isWaitingWrite())
-        .anyMatch(each -> each.response() == null && each.isWrite() && each.isKeyValueRequest());
+        .filter(each -> !each.request().isWaitingWrite())
+        .anyMatch(
+            each ->
+                each.response() == null
+                    && each.request().isWrite()
+                    && each.request().route().isForKeys());
   }
 
   /** Returns the total body size of the queued responses that precede this request. */
@@ -93,7 +97,7 @@ final class PendingRequests {
   }
 
   List<Exchange> waitingWrites() {
-    return queue.stream().filter(Exchange::isWaitingWrite).toList();
+    return queue.stream().filter(each -> each.request().isWaitingWrite()).toList();
   }
 
   /** Returns the oldest request, or null. */
@@ -112,7 +116,7 @@ final class PendingRequests {
     for (Exchange dropped : queue) {
       Response response = dropped.response();
       // The unsent response of a waiting write may be the grant of a lock.
-      if (response == null || dropped.isWaitingWrite()) {
+      if (response == null || dropped.request().isWaitingWrite()) {
         dropped.drop();
       }
       if (response != null) {

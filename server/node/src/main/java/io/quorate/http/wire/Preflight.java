@@ -32,14 +32,14 @@ final class Preflight implements Action {
 
   /** Whether the request is a preflight from an allowed origin. */
   boolean matches(Exchange exchange) {
-    return exchange.method().equals(HttpMethod.OPTIONS)
-        && exchange.headers().contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD)
+    return exchange.request().method().equals(HttpMethod.OPTIONS)
+        && exchange.request().headers().contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD)
         && origins.allows(exchange);
   }
 
   @Override
   public void handle(Exchange exchange) {
-    String names = exchange.headers().get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS);
+    String names = exchange.request().headers().get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS);
     AsciiString fields =
         names != null && NAMES.matcher(names).matches()
             ? FIELDS.concat(Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, names))

@@ -82,7 +82,8 @@ final class RequestDispatcher {
 
   private boolean isLate(Exchange exchange) {
     long now = System.nanoTime();
-    return !exchange.isWaitingWrite() && now - exchange.startNanos(now) > maxWaitNanos(exchange);
+    return !exchange.request().isWaitingWrite()
+        && now - exchange.startNanos(now) > maxWaitNanos(exchange);
   }
 
   /**
@@ -168,7 +169,7 @@ final class RequestDispatcher {
     // The route rejects an invalid timeout, so errors are ignored here.
     long timeoutNanos =
         Parameters.timeoutNanos(
-            exchange.query(), replica().defaultTimeoutNanos(), new ValidationErrors());
+            exchange.request().query(), replica().defaultTimeoutNanos(), new ValidationErrors());
     return timeoutNanos - Math.min(timeoutNanos / MARGIN_DIVISOR, MAX_MARGIN_NANOS);
   }
 

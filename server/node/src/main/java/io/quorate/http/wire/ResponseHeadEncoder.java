@@ -95,9 +95,9 @@ public final class ResponseHeadEncoder {
    * keep-alive or cache headers: they manage their own connections, and no cache is between them.
    */
   void head(AsciiBuilder text, Exchange exchange, Response response, boolean last) {
-    statusAndHeaders(text, response, exchange.supportsChunked());
-    text.add(IgnoredParameters.field(exchange)).add(date());
-    if (exchange.isPeerRequest()) {
+    statusAndHeaders(text, response, exchange.request().isHttp11());
+    text.add(IgnoredParameters.field(exchange.request())).add(date());
+    if (exchange.request().isPeerRequest()) {
       text.add(last ? CLOSE_END : LINE_END);
     } else {
       text.add(origins.headersFor(exchange)).add(last ? closeSuffix : keepAliveSuffix);

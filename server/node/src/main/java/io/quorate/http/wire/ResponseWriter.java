@@ -143,7 +143,7 @@ final class ResponseWriter {
     AsciiBuilder head = AsciiBuilder.begin();
     framing.head(head, exchange, response, last);
     ByteBuf body = response.body();
-    int bodyBytes = exchange.isHead() ? 0 : body.readableBytes();
+    int bodyBytes = exchange.request().isHead() ? 0 : body.readableBytes();
     if (bodyBytes > MAX_COPIED_BYTES) {
       head.writeTo(bufferFor(ctx, head.length()));
       writeCoalesced(ctx);
@@ -160,7 +160,7 @@ final class ResponseWriter {
     head.writeTo(buffer);
     buffer.writeBytes(body, bodyBytes);
     body.release();
-    BodyParts source = exchange.isHead() ? null : response.parts();
+    BodyParts source = exchange.request().isHead() ? null : response.parts();
     if (source != null) {
       load.setUnwritten(source.retainedBytes());
       if (source.isEndless()) {
@@ -169,7 +169,7 @@ final class ResponseWriter {
       }
       if (source.length() != BodyParts.UNKNOWN_LENGTH) {
         startStream(ctx, source, Delimiter.STREAMED_LENGTH);
-      } else if (exchange.supportsChunked()) {
+      } else if (exchange.request().isHttp11()) {
         startStream(ctx, source, Delimiter.LAST_CHUNK);
       } else {
         LingeringCloseHandler.resetUnlessComplete(ctx.channel());

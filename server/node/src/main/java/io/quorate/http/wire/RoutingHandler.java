@@ -9,7 +9,10 @@ import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.CurrentRoutes;
 
-/** Matches a request to its route, which also determines the body size limit. */
+/**
+ * Looks up how the current role serves a request's route, which also determines the body size
+ * limit.
+ */
 @Sharable
 public final class RoutingHandler extends ChannelInboundHandlerAdapter {
 
@@ -33,8 +36,8 @@ public final class RoutingHandler extends ChannelInboundHandlerAdapter {
               : currentRoutes
                   .get()
                   .routes()
-                  .find(exchange.method(), exchange.target().path())
-                  .of(exchange.headers()));
+                  .match(exchange.request().route())
+                  .of(exchange.request().headers()));
     }
     ctx.fireChannelRead(message);
   }

@@ -45,7 +45,8 @@ final class WriteBarrier {
   static boolean isOrdered(Exchange exchange) {
     Workload workload = exchange.match().workload();
     boolean needsBody = workload == Workload.VALUE || workload == Workload.ITEMS;
-    return exchange.keepsWriteOrder() && !(needsBody && exchange.match().budget() == null);
+    return exchange.request().keepsWriteOrder()
+        && !(needsBody && exchange.match().budget() == null);
   }
 
   /** Holds a request, and charges it to the budget of waits. Its timeout runs meanwhile. */
@@ -82,7 +83,7 @@ final class WriteBarrier {
     if (prefixDelete != null && prefixDelete.response() != null) {
       prefixDelete = null;
     }
-    if (isPrefixDelete(exchange) || exchange.isWaitingWrite()) {
+    if (isPrefixDelete(exchange) || exchange.request().isWaitingWrite()) {
       return exchange.followsPendingWrite();
     }
     return prefixDelete != null;

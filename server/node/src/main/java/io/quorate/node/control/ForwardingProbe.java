@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.view.LeaderAddress;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.replication.api.LeaderSearch;
@@ -60,7 +60,7 @@ public final class ForwardingProbe {
         new ForwardingProbe(
             () -> search.found().map(LeaderAddress::peerUrl).filter(url -> !url.equals(ownUrl)),
             (url, callback) ->
-                new InternalRequest(HttpMethod.GET, Paths.LIVE, "", callback)
+                new InternalRequest(HttpMethod.GET, Route.LIVE.path(), "", callback)
                     .send(url, connections, 2 * linkTimeoutNanos, loop));
     loop.scheduleWithFixedDelay(probe::poll, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return probe;

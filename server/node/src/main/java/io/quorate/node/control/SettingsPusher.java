@@ -9,7 +9,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.data.ZoneSettings;
 import io.quorate.core.view.LeaderAddress;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.text.JsonText;
@@ -115,7 +115,7 @@ public final class SettingsPusher {
     } else {
       new InternalRequest(
               HttpMethod.PATCH,
-              Paths.CONFIG,
+              Route.CONFIG.path(),
               patch,
               (status, body) -> onResponse(url, status, body))
           .send(url, connections, loop);

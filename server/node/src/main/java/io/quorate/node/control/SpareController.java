@@ -5,7 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import io.quorate.cluster.HttpUrl;
-import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class SpareController {
   private void verifyLeader(HttpUrl leader, String clusterId) {
     new InternalRequest(
             HttpMethod.GET,
-            leader.path() + Paths.STATUS,
+            leader.path() + Route.STATUS.path(),
             "",
             (status, body) -> {
               String found = StatusView.read(body).clusterId();
@@ -154,7 +154,7 @@ public final class SpareController {
   }
 
   private void replace(HttpUrl leader, StatusView.Follower suspect) {
-    QueryStringEncoder request = new QueryStringEncoder(Paths.MEMBERS);
+    QueryStringEncoder request = new QueryStringEncoder(Route.MEMBERS.path());
     request.addParam("remove", suspect.url());
     if (!suspect.learner()) {
       request.addParam("add", ownUrl);
@@ -180,7 +180,7 @@ public final class SpareController {
   private void fetchStatus(HttpUrl node, Consumer<String> then) {
     new InternalRequest(
             HttpMethod.GET,
-            node.path() + Paths.STATUS,
+            node.path() + Route.STATUS.path(),
             "",
             (status, body) -> {
               if (status.equals(HttpResponseStatus.OK)) {

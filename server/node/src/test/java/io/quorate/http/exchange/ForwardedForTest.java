@@ -68,8 +68,9 @@ final class ForwardedForTest {
   @Test
   void clientOutlastsTheHeadersOfItsRequest() {
     List<Exchange> exchanges = new ArrayList<>();
+    var recording = Routes.Match.other(Permission.NOTHING, exchanges::add, 0);
     Wire wire =
-        new Wire(new Routes(0, new HttpCounts()).otherwise(exchanges::add), HttpOptions.DEFAULT);
+        new Wire(new Routes(null, new HttpCounts(), route -> recording), HttpOptions.DEFAULT);
     wire.send(Wire.request("GET", "/first", ""));
     wire.send(
         Wire.request(
@@ -80,7 +81,7 @@ final class ForwardedForTest {
     wire.runTasks();
     wire.channel.close();
 
-    assertThat(second.headers().isEmpty()).isTrue();
+    assertThat(second.request().headers().isEmpty()).isTrue();
     assertThat(second.client().address()).isEqualTo("192.0.2.7");
   }
 }

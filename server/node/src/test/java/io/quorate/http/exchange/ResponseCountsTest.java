@@ -68,7 +68,7 @@ final class ResponseCountsTest {
   @Test
   void redirectOfAForwardedWriteIsNotCounted() {
     leader.refusal = new Refusal(Refusal.Kind.MOVED, "gone", "http://n1:8080", null, 0, 0);
-    wire.send(Wire.request("PUT", "/v1/kv/k", "v", Exchange.FORWARDED + ": true"));
+    wire.send(Wire.request("PUT", "/v1/kv/k", "v", Request.FORWARDED + ": true"));
     assertThat(wire.responses()).map(ReceivedResponse::status).containsExactly(307);
     assertThat(counted(RequestKind.WRITE)).isEmpty();
   }

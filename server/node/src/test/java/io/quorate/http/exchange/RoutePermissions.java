@@ -1,8 +1,7 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.HttpMethod;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,16 +12,15 @@ public final class RoutePermissions {
   /** Returns the required permissions by path and method. {@code *} means any method. */
   public static Map<String, Map<String, Permission>> of(Routes routes) {
     Map<String, Map<String, Permission>> all = new TreeMap<>();
-    for (Map<String, Map<HttpMethod, Routes.Match>> paths :
-        List.of(routes.exact, routes.prefixes)) {
-      paths.forEach(
-          (path, methods) ->
-              methods.forEach(
-                  (method, match) ->
-                      all.computeIfAbsent(path, p -> new LinkedHashMap<>())
-                          .put(method.name(), match.permission())));
+    for (Route route : EnumSet.complementOf(EnumSet.of(Route.UNKNOWN))) {
+      Map<String, Permission> methods =
+          all.computeIfAbsent(route.path(), path -> new LinkedHashMap<>());
+      Permission needs = routes.match(route).permission();
+      route.methods().forEach(method -> methods.put(method.name(), needs));
+      if (route.methods().isEmpty()) {
+        methods.put("*", needs);
+      }
     }
-    routes.anyMethod.forEach((path, match) -> all.put(path, Map.of("*", match.permission())));
     return all;
   }
 }

@@ -15,8 +15,8 @@ import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.HttpOptions.Bodies;
 import io.quorate.http.exchange.HttpOptions.Heads;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
-import io.quorate.http.text.RequestTarget;
 import io.quorate.memory.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -45,8 +45,8 @@ final class FastPathDecoderTest {
     return Objects.requireNonNull(by.read(in, CALLER));
   }
 
-  private static RequestTarget target(FastPathRequest request) {
-    return request.form().target(request.key(), request.query());
+  private static String target(FastPathRequest complete) {
+    return complete.request().target();
   }
 
   @Test
@@ -57,13 +57,13 @@ final class FastPathDecoderTest {
             + "connection: Keep-Alive\r\nContent-Length: 5\r\n\r\nvalue";
     ByteBuf in = buffer(put + "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\n\r\n" + "rest");
     FastPathRequest first = parse(ofLeader, in);
-    assertThat(first.form().method()).isEqualTo(HttpMethod.PUT);
-    assertThat(first.key()).asString(StandardCharsets.US_ASCII).isEqualTo("a/b~1:2@c");
+    assertThat(first.request().method()).isEqualTo(HttpMethod.PUT);
+    assertThat(first.request().subpath()).isEqualTo("a/b~1:2@c");
     assertThat(first.body()).asString().isEqualTo("value");
-    assertThat(target(first)).isEqualTo(RequestTarget.of("/v1/kv/a/b~1:2@c?w=all&timeout=2s"));
-    assertThat(first.query()).isEqualTo(target(first).query());
+    assertThat(target(first)).isEqualTo("/v1/kv/a/b~1:2@c?w=all&timeout=2s");
+
     FastPathRequest second = parse(ofLeader, in);
-    assertThat(target(second)).isEqualTo(RequestTarget.of("/v1/kv/k"));
+    assertThat(target(second)).isEqualTo("/v1/kv/k");
     assertThat(in.toString(StandardCharsets.ISO_8859_1)).isEqualTo("rest");
   }
 
@@ -75,9 +75,9 @@ final class FastPathDecoderTest {
         parse(
             ofLeader,
             buffer("GET " + target + " HTTP/1.1\r\nHost: a\r\nAccept: " + accept + "\r\n\r\n"));
-    assertThat(target(read).raw()).isEqualTo(target);
-    assertThat(read.headers().getAll("Accept")).containsExactly(accept);
-    assertThat(parse(ofLeader, buffer(get(target))).headers()).isEmpty();
+    assertThat(target(read)).isEqualTo(target);
+    assertThat(read.request().headers().getAll("Accept")).containsExactly(accept);
+    assertThat(parse(ofLeader, buffer(get(target))).request().headers()).isEmpty();
   }
 
   @Test
@@ -86,8 +86,8 @@ final class FastPathDecoderTest {
         parse(
             ofLeader,
             buffer("POST /v1/batch?w=1 HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n[]"));
-    assertThat(batch.query().text()).isEqualTo("w=1");
-    assertThat(batch.form().fromClient()).isTrue();
+    assertThat(batch.request().query().text()).isEqualTo("w=1");
+    assertThat(batch.request().route()).isEqualTo(Route.BATCH);
   }
 
   @Test
@@ -95,8 +95,9 @@ final class FastPathDecoderTest {
     String line = "DELETE /v1/kv/k HTTP/1.1\r\nHost: a\r\n";
     String sequence = "client=" + "a".repeat(32) + " slot=1 seq=2 time=3";
     String field = "Idempotency-Key: " + sequence + "\r\n";
-    assertThat(parse(ofLeader, buffer(line + field + "\r\n")).sequence()).hasToString(sequence);
-    assertThat(parse(ofLeader, buffer(line + "\r\n")).sequence()).isNull();
+    assertThat(parse(ofLeader, buffer(line + field + "\r\n")).request().sequence())
+        .hasToString(sequence);
+    assertThat(parse(ofLeader, buffer(line + "\r\n")).request().sequence()).isNull();
     assertThat(ofLeader.read(buffer(line + field + field + "\r\n"), CALLER)).isNull();
     assertThat(ofLeader.read(buffer(line + "Idempotency-Key: opaque\r\n\r\n"), CALLER)).isNull();
   }
@@ -109,8 +110,8 @@ final class FastPathDecoderTest {
             "POST /v1/replication/append HTTP/1.1\r\nhost: f:80\r\n"
                 + "content-type: application/octet-stream\r\ncontent-length: 3\r\n\r\nabc");
     FastPathRequest append = parse(ofFollower, in);
-    assertThat(target(append)).isEqualTo(RequestTarget.of("/v1/replication/append"));
-    assertThat(append.key()).isNull();
+    assertThat(target(append)).isEqualTo("/v1/replication/append");
+    assertThat(append.request().route()).isEqualTo(Route.REPLICATION);
     assertThat(in.isReadable()).isFalse();
   }
 
@@ -204,7 +205,7 @@ final class FastPathDecoderTest {
     assertThat(ofLeader.read(buffer(head + "1000\r\n\r\n" + "v".repeat(1000)), CALLER)).isNotNull();
     assertThat(ofLeader.read(buffer(head + "1001\r\n\r\n" + "v".repeat(1001)), CALLER)).isNull();
     Routes routes = HttpServer.routes(new TestLeader(1), OPTIONS);
-    MemoryAccount budget = Objects.requireNonNull(routes.find(HttpMethod.PUT, "/v1/kv/k").budget());
+    MemoryAccount budget = Objects.requireNonNull(routes.match(Route.PUT_KEY).budget());
     assertThat(budget.reserve((16 << 10) - 999)).isTrue();
     assertThat(of(routes).read(buffer(head + "1000\r\n\r\n" + "v".repeat(1000)), CALLER)).isNull();
     assertThat(of(routes).read(buffer(head + "999\r\n\r\n" + "v".repeat(999)), CALLER)).isNotNull();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.http.HttpServer;
 import io.quorate.http.ReceivedResponse;
@@ -14,6 +13,7 @@ import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.HttpOptions.Bodies;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.exchange.Routes;
 import io.quorate.memory.MemoryAccount;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class ReceivedBodiesTest {
   }
 
   private long reserved() {
-    MemoryAccount budget = routes.find(HttpMethod.PUT, "/v1/kv/k").budget();
+    MemoryAccount budget = routes.match(Route.PUT_KEY).budget();
     return budget == null ? -1 : budget.usedBytes();
   }
 

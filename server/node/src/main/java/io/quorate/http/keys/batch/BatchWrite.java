@@ -7,7 +7,6 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.exchange.WaitBudget;
@@ -62,14 +61,14 @@ public final class BatchWrite implements Action {
     if (!changes.stream()
         .allMatch(
             change ->
-                exchange.login().covers(change.key())
+                exchange.request().login().covers(change.key())
                     && LeaseParameter.isCovered(exchange, change.lease()))) {
       exchange.respond(AccessControl.outsidePrefix(exchange));
       return;
     }
     var responses =
         new BatchResponses(changes, leader.store(), exchange.turns().select(exchange).queue());
-    if (responses.isReadOnly() && !exchange.isWaitingWrite()) {
+    if (responses.isReadOnly() && !exchange.request().isWaitingWrite()) {
       countItems(exchange, changes);
       new BatchRead(exchange, leader, changes, responses).start();
       return;
@@ -80,7 +79,7 @@ public final class BatchWrite implements Action {
       return;
     }
     countItems(exchange, changes);
-    if (exchange.isWaitingWrite()) {
+    if (exchange.request().isWaitingWrite()) {
       WaitingRequest.submit(
           exchange, changes, options, options.responses(responses), leader, counts, redispatch);
       return;
@@ -107,10 +106,7 @@ public final class BatchWrite implements Action {
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
     UnusedOptions.refuse(
-        exchange,
-        RouteParameters.BATCH,
-        "in a batch, a lifetime or condition is a field of each item",
-        errors);
+        exchange, "in a batch, a lifetime or condition is a field of each item", errors);
     UnsupportedConditions.refuseAll(
         exchange, "in a batch, use if_match, if_none_match and if_value of the items", errors);
     return WriteOptions.of(exchange, leader, errors);

@@ -5,7 +5,6 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.SampledExchange;
 import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.UnsupportedConditions;
@@ -51,7 +50,7 @@ public final class ListWrite implements Action {
     WriteResponder.ResponseFormat format =
         options.responses(new ListResponses(exchange, items.size()));
     var responder = new WriteResponder(exchange, leader.store(), format, counts, now, redispatch);
-    leader.write(options.list(items, exchange.login(), now, responder));
+    leader.write(options.list(items, exchange.request().login(), now, responder));
   }
 
   @Override
@@ -64,7 +63,6 @@ public final class ListWrite implements Action {
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
     UnusedOptions.refuse(
         exchange,
-        RouteParameters.WRITE_LIST,
         "a ttl is a field of each item, and a lease, condition or wait needs a single write or a batch",
         errors);
     UnsupportedConditions.refuseAll(exchange, "use a single write or a batch", errors);

@@ -18,7 +18,6 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.UnsupportedConditions;
 import io.quorate.http.keys.list.KeyListRequest;
@@ -75,20 +74,17 @@ public final class PrefixDelete implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    Key prefix = Parameters.keyOrPrefix(exchange.query(), QueryParameter.PREFIX, errors);
-    Key after = Parameters.keyOrPrefix(exchange.query(), QueryParameter.AFTER, errors);
+    Key prefix = Parameters.keyOrPrefix(exchange.request().query(), QueryParameter.PREFIX, errors);
+    Key after = Parameters.keyOrPrefix(exchange.request().query(), QueryParameter.AFTER, errors);
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     if (prefix.bytes().length == 0) {
       errors.badRequest("prefix is missing or empty; it takes what the keys to delete begin with");
     }
-    if (exchange.query().has(QueryParameter.LEASE)) {
+    if (exchange.request().query().has(QueryParameter.LEASE)) {
       errors.badRequest("a delete by prefix takes no lease; to delete its keys, delete the lease");
     }
     UnusedOptions.refuse(
-        exchange,
-        RouteParameters.DELETE_PREFIX,
-        "to delete only some of the keys, list them and use a batch",
-        errors);
+        exchange, "to delete only some of the keys, list them and use a batch", errors);
     UnsupportedConditions.refuseAll(
         exchange, "use If-Match on a single key, or if_match in the items of a batch", errors);
     if (errors.any()) {

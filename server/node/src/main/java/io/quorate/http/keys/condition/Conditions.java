@@ -45,8 +45,8 @@ public final class Conditions {
 
   /** Returns the condition of a request for one key. */
   public static Condition of(Exchange exchange, ValidationErrors errors) {
-    HttpHeaders headers = exchange.headers();
-    Query query = exchange.query();
+    HttpHeaders headers = exchange.request().headers();
+    Query query = exchange.request().query();
     if (headers.isEmpty() && query.namesExcept(COMMON_PARAMETERS).isEmpty()) {
       return Condition.NONE;
     }
@@ -61,7 +61,7 @@ public final class Conditions {
             tags(query, QueryParameter.IF_NONE_MATCH, true, errors),
             errors);
     byte[] value = null;
-    if (exchange.isWrite()) {
+    if (exchange.request().isWrite()) {
       value = Parameters.bytes(query, QueryParameter.IF_VALUE, errors);
       noneMatch = agreed(noneMatch, cas(query, errors), errors);
       UnsupportedConditions.refuseOthers(exchange, errors);

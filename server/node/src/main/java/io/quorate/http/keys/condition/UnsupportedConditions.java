@@ -3,7 +3,6 @@ package io.quorate.http.keys.condition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
@@ -47,8 +46,7 @@ public final class UnsupportedConditions {
     return exchange -> {
       ValidationErrors errors = new ValidationErrors();
       refuseAll(exchange, "If-Match and If-None-Match apply only to keys", errors);
-      RouteParameters route = RouteParameters.of(exchange.method(), exchange.target().path());
-      UnusedOptions.refuse(exchange, route, "", errors);
+      UnusedOptions.refuse(exchange, "", errors);
       if (errors.any()) {
         exchange.refuse(errors);
       } else {
@@ -69,12 +67,12 @@ public final class UnsupportedConditions {
 
   private static void checkHeaders(
       Exchange exchange, boolean takesEntityTags, String remedy, ValidationErrors errors) {
-    if (exchange.headers().isEmpty()) {
+    if (exchange.request().headers().isEmpty()) {
       return;
     }
     Matcher condition = HEADER.matcher("");
     Iterator<Map.Entry<CharSequence, CharSequence>> fields =
-        exchange.headers().iteratorCharSequence();
+        exchange.request().headers().iteratorCharSequence();
     while (fields.hasNext()) {
       CharSequence name = fields.next().getKey();
       boolean accepted =

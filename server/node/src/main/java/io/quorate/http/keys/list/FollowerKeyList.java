@@ -3,36 +3,32 @@ package io.quorate.http.keys.list;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.keys.read.FollowerRead;
 import io.quorate.http.keys.read.MinVersion;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** GET and HEAD of a page of keys on a follower, which serves local ones once it has caught up. */
+/** A local GET or HEAD of a page of keys on a follower, which serves it once it has caught up. */
 public final class FollowerKeyList implements Action {
 
   private final FollowerReplica follower;
-  private final Action toLeader;
 
-  public FollowerKeyList(FollowerReplica follower, Action toLeader) {
+  public FollowerKeyList(FollowerReplica follower) {
     this.follower = follower;
-    this.toLeader = toLeader;
   }
 
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    KeyListRequest read =
-        KeyListRequest.of(
-            exchange.query(), FollowerRead.defaultConsistency(exchange.query()), errors);
+    KeyListRequest read = KeyListRequest.of(exchange.request().query(), Consistency.LOCAL, errors);
     MinVersion minVersion =
-        MinVersion.ofListing(exchange.query(), follower.defaultTimeoutNanos(), errors);
+        MinVersion.ofListing(exchange.request().query(), follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (read.consistency() == Consistency.CONFIRMED) {
-      toLeader.handle(exchange);
     } else {
       KeyListResponse.Pages pages =
           (request, use) ->
@@ -43,6 +39,14 @@ public final class FollowerKeyList implements Action {
           read.range().heapBytes(),
           () -> KeyListResponse.respond(exchange, read, pages, follower.store()));
     }
+  }
+
+  @Override
+  public @Nullable Response earlyRejection(Exchange exchange) {
+    ValidationErrors errors = new ValidationErrors();
+    KeyListRequest.of(exchange.request().query(), Consistency.LOCAL, errors);
+    MinVersion.ofListing(exchange.request().query(), follower.defaultTimeoutNanos(), errors);
+    return errors.any() ? exchange.refusal(errors) : null;
   }
 
   private void read(Exchange exchange, KeyListRequest read, Consumer<KeyPage> use) {

@@ -30,9 +30,10 @@ public final class LeaderKeyList implements Action {
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, errors);
+    KeyListRequest read =
+        KeyListRequest.of(exchange.request().query(), Consistency.CONFIRMED, errors);
     MinVersion minVersion =
-        MinVersion.ofListing(exchange.query(), leader.defaultTimeoutNanos(), errors);
+        MinVersion.ofListing(exchange.request().query(), leader.defaultTimeoutNanos(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;

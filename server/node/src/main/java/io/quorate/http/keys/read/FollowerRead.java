@@ -8,34 +8,26 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
-import io.quorate.http.text.Query;
-import io.quorate.http.text.QueryParameter;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** GET and HEAD of a key on a follower, which serves local reads once it has caught up. */
+/** A local GET or HEAD of a key on a follower, which serves it once it has caught up. */
 public final class FollowerRead implements Action {
 
   private final FollowerReplica follower;
-  private final Action toLeader;
 
-  public FollowerRead(FollowerReplica follower, Action toLeader) {
+  public FollowerRead(FollowerReplica follower) {
     this.follower = follower;
-    this.toLeader = toLeader;
   }
 
   @Override
   public void handle(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();
-    ReadRequest read =
-        ReadRequest.of(
-            exchange, defaultConsistency(exchange.query()), follower.defaultTimeoutNanos(), errors);
+    ReadRequest read = parse(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (read.consistency() == Consistency.CONFIRMED) {
-      toLeader.handle(exchange);
     } else {
       read.minVersion()
           .whenReached(
@@ -43,9 +35,15 @@ public final class FollowerRead implements Action {
     }
   }
 
-  /** A follower serves its own data only if the request says so, or limits the data's age. */
-  public static Consistency defaultConsistency(Query query) {
-    return query.has(QueryParameter.MIN_VERSION) ? Consistency.LOCAL : Consistency.CONFIRMED;
+  @Override
+  public @Nullable Response earlyRejection(Exchange exchange) {
+    ValidationErrors errors = new ValidationErrors();
+    parse(exchange, errors);
+    return errors.any() ? exchange.refusal(errors) : null;
+  }
+
+  private ReadRequest parse(Exchange exchange, ValidationErrors errors) {
+    return ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), errors);
   }
 
   private Response read(Exchange exchange, ReadRequest read) {

@@ -75,7 +75,7 @@ public final class KeyResponses {
     }
     boolean json =
         AcceptHeader.prefersJson(
-            exchange.headers().getAll(HttpHeaderNames.ACCEPT), entry.isEphemeral());
+            exchange.request().headers().getAll(HttpHeaderNames.ACCEPT), entry.isEphemeral());
     if (json && value.length > MAX_UNSTREAMED_BYTES) {
       return Response.ofParts(
               Response.JSON, new IteratorBody(largeJson(key, entry, value, store), value.length))

@@ -76,7 +76,7 @@ public final class LeaderRead implements Action {
     exchange.markWaitStart(startNanos);
     return startNanos
         + Parameters.timeoutNanos(
-            exchange.query(), leader.defaultTimeoutNanos(), new ValidationErrors());
+            exchange.request().query(), leader.defaultTimeoutNanos(), new ValidationErrors());
   }
 
   /**
@@ -96,7 +96,8 @@ public final class LeaderRead implements Action {
     AsyncResponse.then(
         exchange,
         leader
-            .awaitReadLease(deadlineNanos(exchange, leader), exchange.heapBytes() + parsedBytes)
+            .awaitReadLease(
+                deadlineNanos(exchange, leader), exchange.request().heapBytes() + parsedBytes)
             .thenApplyAsync(Function.identity(), exchange.loop()),
         renewed -> {
           if (renewed) {

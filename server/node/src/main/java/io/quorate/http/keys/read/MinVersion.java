@@ -50,7 +50,9 @@ public record MinVersion(Optional<Revision> minimum, long timeoutNanos) {
     long now = System.nanoTime();
     long remainingNanos = Math.max(0, timeoutNanos - (now - exchange.startNanos(now)));
     CompletableFuture<VersionWaitOutcome> awaited =
-        replica.node().awaitVersion(revision, remainingNanos, exchange.heapBytes() + parsedBytes);
+        replica
+            .node()
+            .awaitVersion(revision, remainingNanos, exchange.request().heapBytes() + parsedBytes);
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.then(
         exchange,

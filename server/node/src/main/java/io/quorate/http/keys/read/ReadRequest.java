@@ -21,9 +21,9 @@ record ReadRequest(Key key, Consistency consistency, Condition condition, MinVer
       Consistency defaultConsistency,
       long defaultTimeoutNanos,
       ValidationErrors errors) {
-    Key key = exchange.key(errors);
+    Key key = exchange.request().key(errors);
     Condition condition = Conditions.of(exchange, errors);
-    Query query = exchange.query();
+    Query query = exchange.request().query();
     if (query.isEmpty()) {
       return new ReadRequest(key, defaultConsistency, condition, MinVersion.NONE);
     }

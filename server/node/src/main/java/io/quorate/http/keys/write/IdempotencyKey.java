@@ -58,12 +58,14 @@ public final class IdempotencyKey {
 
   /** Returns the idempotency key, if the request has one. */
   static Optional<IdempotencyKey> of(Exchange exchange, ValidationErrors errors) {
-    SequenceHeader parsed = exchange.fastPathSequence();
+    SequenceHeader parsed = exchange.request().sequence();
     if (parsed != null) {
       return of(parsed);
     }
     List<String> fields =
-        exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(SequenceHeader.NAME);
+        exchange.request().headers().isEmpty()
+            ? List.of()
+            : exchange.request().headers().getAll(SequenceHeader.NAME);
     if (fields.isEmpty()) {
       return Optional.empty();
     }

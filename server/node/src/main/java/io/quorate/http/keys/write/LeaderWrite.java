@@ -13,7 +13,6 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.RouteParameters;
 import io.quorate.http.exchange.UnusedOptions;
 import io.quorate.http.keys.condition.Conditions;
 import io.quorate.http.text.Parameters;
@@ -71,8 +70,8 @@ public final class LeaderWrite implements Action {
   }
 
   private void write(Exchange exchange, WriteHead head) {
-    byte[] value = exchange.method().equals(HttpMethod.PUT) ? exchange.body() : null;
-    boolean renewal = exchange.method().equals(HttpMethod.PATCH);
+    byte[] value = exchange.request().method().equals(HttpMethod.PUT) ? exchange.body() : null;
+    boolean renewal = exchange.request().method().equals(HttpMethod.PATCH);
     Condition condition = head.condition();
     WriteResponder.ResponseFormat keyFormat = formatOf(head);
     if (renewal && condition.match() == null) {
@@ -92,7 +91,7 @@ public final class LeaderWrite implements Action {
             head.graceMillis());
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
-    if (exchange.isWaitingWrite()) {
+    if (exchange.request().isWaitingWrite()) {
       WaitingRequest.submit(
           exchange, List.of(change), head.options(), format, leader, counts, redispatch);
       return;
@@ -121,37 +120,30 @@ public final class LeaderWrite implements Action {
   }
 
   private WriteHead parseHead(Exchange exchange, ValidationErrors errors) {
-    boolean put = exchange.method().equals(HttpMethod.PUT);
-    String range = exchange.headers().get(HttpHeaderNames.CONTENT_RANGE);
+    boolean put = exchange.request().method().equals(HttpMethod.PUT);
+    String range = exchange.request().headers().get(HttpHeaderNames.CONTENT_RANGE);
     if (range != null && put) {
       errors.badRequest(
           "Content-Range: "
               + PercentEncoding.excerpt(range)
               + ": a PUT replaces the whole value, not a part");
     }
-    Key key = exchange.key(errors);
+    Key key = exchange.request().key(errors);
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     Condition condition = Conditions.of(exchange, errors);
     Key lease = LeaseParameter.of(exchange, errors);
-    long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
-    long graceMillis = Parameters.graceMillis(exchange.query(), errors);
+    long ttlMillis = Parameters.ttlMillis(exchange.request().query(), errors);
+    long graceMillis = Parameters.graceMillis(exchange.request().query(), errors);
     LeaseParameter.validate(lease, key, ttlMillis, errors);
-    if (exchange.method().equals(HttpMethod.DELETE)) {
-      validateDelete(exchange.query(), ttlMillis, graceMillis, errors);
-    } else if (!put && (ttlMillis <= 0 || exchange.announcesBody())) {
+    if (exchange.request().method().equals(HttpMethod.DELETE)) {
+      validateDelete(exchange.request().query(), ttlMillis, graceMillis, errors);
+    } else if (!put && (ttlMillis <= 0 || exchange.request().announcesBody())) {
       errors.badRequest(
           "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
     }
     GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
-    UnusedOptions.refuse(exchange, routeOf(exchange.method()), "", errors);
+    UnusedOptions.refuse(exchange, "", errors);
     return new WriteHead(key, condition, ttlMillis, graceMillis, lease, options);
-  }
-
-  private static RouteParameters routeOf(HttpMethod method) {
-    if (method.equals(HttpMethod.PUT)) {
-      return RouteParameters.PUT_KEY;
-    }
-    return method.equals(HttpMethod.PATCH) ? RouteParameters.RENEW_KEY : RouteParameters.DELETE_KEY;
   }
 
   private static void validateDelete(

@@ -15,11 +15,11 @@ public final class LeaseParameter {
 
   /** The lease in the query of a write of one key; null if there is none. */
   static @Nullable Key of(Exchange exchange, ValidationErrors errors) {
-    if (!exchange.query().has(QueryParameter.LEASE)) {
+    if (!exchange.request().query().has(QueryParameter.LEASE)) {
       return null;
     }
-    Key lease = Parameters.keyOrPrefix(exchange.query(), QueryParameter.LEASE, errors);
-    if (!exchange.method().equals(HttpMethod.PUT)) {
+    Key lease = Parameters.keyOrPrefix(exchange.request().query(), QueryParameter.LEASE, errors);
+    if (!exchange.request().method().equals(HttpMethod.PUT)) {
       errors.badRequest("only a PUT takes lease; to renew or end a lease, use its own key");
     } else if (lease.bytes().length == 0) {
       errors.badRequest("lease is empty; it takes a key that has a time to live");
@@ -38,6 +38,6 @@ public final class LeaseParameter {
 
   /** Whether the caller's token covers the lease, if there is one. */
   public static boolean isCovered(Exchange exchange, @Nullable Key lease) {
-    return lease == null || exchange.login().covers(lease);
+    return lease == null || exchange.request().login().covers(lease);
   }
 }

@@ -13,6 +13,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Request;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.http.text.WaitParameters;
 import io.quorate.replication.api.LeaderReplica;
@@ -81,7 +82,7 @@ public final class WaitingRequest implements WriteOrigin, WaitingWrite.Listener 
   }
 
   /**
-   * Queues the changes of a request that {@link Exchange#isWaitingWrite}, or refuses the request.
+   * Queues the changes of a request that {@link Request#isWaitingWrite}, or refuses the request.
    *
    * @param redispatch dispatches a request again after a role change; null if clients are
    *     redirected
@@ -95,7 +96,8 @@ public final class WaitingRequest implements WriteOrigin, WaitingWrite.Listener 
       HttpCounts counts,
       @Nullable Action redispatch) {
     ValidationErrors errors = new ValidationErrors();
-    WaitParameters parameters = Objects.requireNonNull(WaitParameters.of(exchange.query(), errors));
+    WaitParameters parameters =
+        Objects.requireNonNull(WaitParameters.of(exchange.request().query(), errors));
     if (changes.stream().allMatch(change -> change.condition().isNone())) {
       errors.badRequest(
           "wait: this write has no condition to wait for; add one, such as if_none_match=*");
@@ -196,7 +198,8 @@ public final class WaitingRequest implements WriteOrigin, WaitingWrite.Listener 
           exchange.whenDropped(() -> {});
           boolean moved = refusal.kind() == Refusal.Kind.MOVED;
           if (moved) {
-            exchange.setQuery(parameters.resume(exchange.query(), System.nanoTime() - startNanos));
+            exchange.setQuery(
+                parameters.resume(exchange.request().query(), System.nanoTime() - startNanos));
           }
           if (moved && redispatch != null) {
             exchange.body(body);

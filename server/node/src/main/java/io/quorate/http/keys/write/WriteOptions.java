@@ -45,7 +45,7 @@ public record WriteOptions(
 
   public static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
     Settings settings = leader.settings();
-    Query query = exchange.query();
+    Query query = exchange.request().query();
     QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
     Optional<IdempotencyKey> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;

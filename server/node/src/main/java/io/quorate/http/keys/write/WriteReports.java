@@ -6,7 +6,6 @@ import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
@@ -27,7 +26,7 @@ public final class WriteReports implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    String text = exchange.target().path().substring(Paths.WRITES.length());
+    String text = exchange.request().subpath();
     Optional<Revision> revision = Parameters.revision(text);
     if (revision.isEmpty()) {
       exchange.refuse(
@@ -37,7 +36,7 @@ public final class WriteReports implements Action {
                   + " is not a valid revision; use epoch.version, such as 1.42"));
       return;
     }
-    Login login = exchange.login();
+    Login login = exchange.request().login();
     AsyncResponse.respond(
         exchange,
         leader.find(revision.get()),

@@ -104,14 +104,16 @@ public final class WriteResponder implements WriteOrigin {
     this.counts = counts;
     this.startNanos = startNanos;
     this.redispatch = currentRole == null ? null : redispatch(exchange, startNanos, currentRole);
-    this.requestBytes = BYTES + exchange.heapBytes() + format.formatBytes();
+    this.requestBytes = BYTES + exchange.request().heapBytes() + format.formatBytes();
     this.bodyBytes = currentRole == null ? 0 : extraBodyBytes(exchange, store);
   }
 
   /** The body of a PUT is its change's value. That of a batch is retained a second time. */
   static long extraBodyBytes(Exchange exchange, Store store) {
     byte[] body = exchange.body();
-    return exchange.method().equals(HttpMethod.PUT) ? 0 : body.length + store.paddingBytes(body);
+    return exchange.request().method().equals(HttpMethod.PUT)
+        ? 0
+        : body.length + store.paddingBytes(body);
   }
 
   private static Runnable redispatch(Exchange exchange, long startNanos, Action currentRole) {
@@ -150,7 +152,7 @@ public final class WriteResponder implements WriteOrigin {
 
   @Override
   public boolean isRenewal() {
-    return exchange.method().equals(HttpMethod.PATCH);
+    return exchange.request().method().equals(HttpMethod.PATCH);
   }
 
   @Override

@@ -12,9 +12,9 @@ import io.quorate.core.kv.WriteResult;
 import io.quorate.core.store.Store;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Route;
 import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.JsonText;
 
@@ -175,7 +175,7 @@ public final class WriteResponses {
                             + " or an earlier write of its keys,")
                     + " and may yet be confirmed"),
             Problem.Outcome.UNCONFIRMED)
-        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.revision());
+        .header(HttpHeaderNames.LOCATION, Route.FIND_WRITE.path() + write.revision());
   }
 
   private static Response unknown(WriteResult write) {

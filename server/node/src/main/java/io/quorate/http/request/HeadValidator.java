@@ -1,8 +1,5 @@
 package io.quorate.http.request;
 
-import io.netty.channel.ChannelHandler.Sharable;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -11,7 +8,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.quorate.error.ErrorCode;
-import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.PercentEncoding;
@@ -23,21 +19,12 @@ import org.jspecify.annotations.Nullable;
  * Rejects requests whose head violates HTTP/1.1 (RFC 9112) or a limit. The end of such a request is
  * uncertain, so the connection is closed after the response.
  */
-@Sharable
-public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
+public final class HeadValidator {
 
-  @Override
-  public void channelRead(ChannelHandlerContext ctx, Object message) {
-    Problem problem = message instanceof Exchange exchange ? validate(exchange.head()) : null;
-    if (problem == null) {
-      ctx.fireChannelRead(message);
-    } else {
-      ((Exchange) message)
-          .respond(problem.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
-    }
-  }
+  private HeadValidator() {}
 
-  private static @Nullable Problem validate(HttpRequest head) {
+  /** Returns null if the head is valid. */
+  public static @Nullable Problem validate(HttpRequest head) {
     if (head.decoderResult().isFailure()) {
       return decodeFailure(head.decoderResult().cause());
     }
@@ -46,6 +33,11 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
       return Problem.badRequest(
           "the request uses " + version.text() + "; this node supports HTTP/1.1 and HTTP/1.0");
     }
+    Problem invalidTarget = validateTarget(head);
+    return invalidTarget == null ? validateHeaders(version, head.headers()) : invalidTarget;
+  }
+
+  private static @Nullable Problem validateTarget(HttpRequest head) {
     if (head.uri().indexOf('#') >= 0) {
       return Problem.badRequest(
           "the target "
@@ -58,7 +50,7 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
               + PercentEncoding.excerpt(head.uri())
               + " is not valid; it must be a path, or http:// or https:// with a host and a path");
     }
-    return validateHeaders(version, head.headers());
+    return null;
   }
 
   private static @Nullable Problem validateHeaders(HttpVersion version, HttpHeaders headers) {
