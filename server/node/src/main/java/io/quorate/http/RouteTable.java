@@ -12,6 +12,7 @@ import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.admin.SwitchoverAction;
 import io.quorate.http.events.EventsAction;
 import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.BodyRefusal;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Route;
@@ -84,10 +85,16 @@ final class RouteTable {
   }
 
   Routes routes() {
-    return new Routes(
-        replica,
-        counts,
-        route -> Routes.Match.of(route, actionOfRole(route), maxBodyBytes(route), budget(route)));
+    return new Routes(replica, counts, this::match);
+  }
+
+  private Routes.Match match(Route route) {
+    Action action = actionOfRole(route);
+    return Routes.Match.of(
+        route,
+        route.body() == Route.Body.REFUSED ? new BodyRefusal(action) : action,
+        maxBodyBytes(route),
+        budget(route));
   }
 
   private Action actionOfRole(Route route) {
@@ -134,7 +141,7 @@ final class RouteTable {
       case DIGEST -> node::digest;
       case METRICS ->
           new MetricsAction(replica, credentials, counts, options.watching().maxWatches());
-      case LIVE -> NodeActions::live;
+      case LIVE -> node::liveInCluster;
       case READY -> node::ready;
       case CONVERGENCE -> new ConvergenceAction(leader());
       case ARRIVALS -> new ArrivalsAction(leader());

@@ -43,7 +43,6 @@ import io.quorate.process.NodeScope;
 import io.quorate.replication.CatchUpMonitor;
 import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
-import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.rollback.RollbackArchive;
 import java.io.IOException;
@@ -352,12 +351,11 @@ final class NodeRuntime {
       LeaderConnections toLeader,
       EventLoop owner) {
     long timeoutNanos = config.limits().linkTimeoutNanos();
-    LeaderSearch search = driver.services().leaderSearch();
     driver.monitorFollower(
         new CatchUpMonitor(
             timeoutNanos, http::transferBytes, config.http().bodies().maxReplicationBytes()),
         config.forwardsToLeader()
-            ? ForwardingProbe.start(search, nodeUrl, toLeader, timeoutNanos, owner)::problem
+            ? ForwardingProbe.start(driver.services(), nodeUrl, toLeader, owner)::problem
             : () -> null);
   }
 

@@ -13,5 +13,11 @@ public enum AtFollower {
   /**
    * As {@link #FORWARDED}, unless {@code consistency} or {@code min_version} requests local data.
    */
-  FORWARDED_UNLESS_LOCAL
+  FORWARDED_UNLESS_LOCAL,
+  /**
+   * As {@link #ALWAYS_FORWARDED}, unless the request has {@code leader=false}. Without that
+   * parameter, a node that has no working leader also responds itself, and marks the response: its
+   * data may be the last copy.
+   */
+  FORWARDED_UNLESS_LEADERLESS
 }

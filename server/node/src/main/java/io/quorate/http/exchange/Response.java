@@ -31,6 +31,11 @@ public record Response(
     boolean closes,
     RequestOutcome outcome) {
 
+  /**
+   * The header by which a follower tells the response to a forwarded request from a proxy's own.
+   */
+  public static final String NODE_MARK = "quorate-node";
+
   public static final AsciiString JSON = AsciiString.cached("application/json");
   static final AsciiString PROBLEM_JSON = AsciiString.cached("application/problem+json");
   public static final AsciiString EVENTS = AsciiString.cached("text/event-stream; charset=utf-8");

@@ -2,6 +2,7 @@ package io.quorate.http.exchange;
 
 import static io.quorate.http.exchange.AtFollower.ALWAYS_FORWARDED;
 import static io.quorate.http.exchange.AtFollower.FORWARDED;
+import static io.quorate.http.exchange.AtFollower.FORWARDED_UNLESS_LEADERLESS;
 import static io.quorate.http.exchange.AtFollower.FORWARDED_UNLESS_LOCAL;
 import static io.quorate.http.exchange.AtFollower.SERVED;
 import static io.quorate.http.exchange.AtFollower.SERVED_UNLESS_LEADER;
@@ -151,7 +152,7 @@ public enum Route {
   SWITCHOVER(post("/v1/switchover", Permission.ADMIN, FORWARDED).takes(TO, TIMEOUT)),
   PROMOTE(post("/v1/promote", Permission.ADMIN, SERVED).takes(FORCE, TIMEOUT)),
   SNAPSHOT(
-      get("/v1/snapshot", Permission.ADMIN, SERVED_UNLESS_LEADER)
+      get("/v1/snapshot", Permission.ADMIN, FORWARDED_UNLESS_LEADERLESS)
           .streams(Streaming.DOWNLOAD)
           .takes(LEADER, TIMEOUT)),
   ALTER_DATA(post("/v1/test/alter", Permission.ADMIN, SERVED).injectsFaults()),

@@ -49,6 +49,7 @@ public final class FollowerActions {
       case FORWARDED -> toLeader;
       case ALWAYS_FORWARDED -> forward;
       case FORWARDED_UNLESS_LOCAL -> read(own.get(), toLeader);
+      case FORWARDED_UNLESS_LEADERLESS -> choose(this::sendsOwnCopy, own.get(), forward);
     };
   }
 
@@ -74,6 +75,12 @@ public final class FollowerActions {
   /** The node's own action refuses an invalid value. */
   private static boolean requestsLeader(Request request) {
     return Parameters.flag(request.query(), QueryParameter.LEADER, new ValidationErrors());
+  }
+
+  private boolean sendsOwnCopy(Request request) {
+    return request.query().has(QueryParameter.LEADER)
+        ? !requestsLeader(request)
+        : follower.node().isLeaderlessWithData();
   }
 
   /**

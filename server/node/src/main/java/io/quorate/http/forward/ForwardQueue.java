@@ -282,7 +282,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     Runnable withdrawThis =
         connections.acquire(
             loop,
-            url,
+            leader(),
             lane,
             urgency,
             (acquired, failure) -> {
@@ -291,7 +291,8 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
                   acquired.returnToPool();
                 }
               } else if (acquired == null) {
-                retryLater(TlsFailure.describe(failure).orElse("cannot be reached"));
+                connections.recordFailure();
+                retryLater(describe(failure));
               } else {
                 onConnected(acquired);
               }
@@ -299,6 +300,16 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     if (attempt == thisAttempt) { // the callback may have begun the next attempt already
       withdraw = withdrawThis;
     }
+  }
+
+  private Destination leader() {
+    return Destination.node(leaderUrl, follower.node().clusterId());
+  }
+
+  private static String describe(@Nullable Throwable failure) {
+    return failure instanceof ConnectionCheck.FailedCheckException check
+        ? LeaderConnections.describe(check)
+        : TlsFailure.describe(failure).orElse("cannot be reached");
   }
 
   private void stopConnecting() {
@@ -356,7 +367,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     postponeHeldBack();
     Predicate<ForwardedRequest> overdue = each -> each.remainingNanos() + each.graceNanos() < 0;
     giveUp(returned, overdue, retryReason);
-    if (state == State.CONNECTING && connections.isExhausted(loop, leaderUrl, lane)) {
+    if (state == State.CONNECTING && connections.isExhausted(loop, leader(), lane)) {
       take(unsent, ForwardedRequest::isUnappliedAndLate).forEach(ForwardedRequest::timeOutInQueue);
     }
     giveUp(unsent, overdue, "did not respond in time");
@@ -455,6 +466,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     ForwardedRequest request = takeSent();
     request.onResponseLost();
     hasFailed = true;
+    connections.recordFailure();
     if (request.mayResend()) {
       retryReason = reason;
       returned.add(request);
@@ -505,11 +517,21 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     for (ArrayDeque<ForwardedRequest> requests : List.of(returned, sent, unsent)) {
       giveUp(requests, any -> true, "the node that forwards to it is stopping");
     }
-    drop();
+    abandon(/* cancelsWait= */ true);
   }
 
   /** Handles a client disconnect. The leader still executes whatever it has received. */
   private void drop() {
+    abandon(
+        !lane.isOrdered()
+            || lane.equals(Lane.AWAITED_VERSION)
+            || sent.stream().anyMatch(ForwardedRequest::waits));
+  }
+
+  /**
+   * @param cancelsWait whether the leader has to learn of it, which takes closing the connection
+   */
+  private void abandon(boolean cancelsWait) {
     end();
     for (ArrayDeque<ForwardedRequest> requests : List.of(returned, sent, unsent)) {
       requests.forEach(ForwardedRequest::release);
@@ -517,8 +539,10 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
     }
     LeaderConnectionHandler open = connection;
     connection = null;
-    if (open != null) {
+    if (open != null && cancelsWait) {
       open.fail("the client disconnected");
+    } else if (open != null) {
+      open.discardResponses(follower.defaultTimeoutNanos());
     }
   }
 

@@ -10,12 +10,12 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
+import io.quorate.access.Login;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.BodyParts;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ForwardedHeaders {
 
   /** What this node adds to {@code Via}. */
-  private static final String VIA = "1.1 quorate";
+  static final String VIA = "1.1 quorate";
 
   /** Hop-by-hop request headers, and those that this node consumes or sets itself. */
   private static final Set<String> NOT_SENT =
@@ -53,6 +53,7 @@ final class ForwardedHeaders {
           "date",
           "ignored-parameters",
           "keep-alive",
+          Response.NODE_MARK,
           "trailer",
           "transfer-encoding");
 
@@ -68,21 +69,18 @@ final class ForwardedHeaders {
    */
   static FullHttpRequest request(Exchange exchange, String target, String host, byte[] body) {
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
-    Set<String> excluded = new HashSet<>(NOT_SENT);
-    for (String named : exchange.request().headers().getAll(HttpHeaderNames.CONNECTION)) {
-      for (String name : named.split(",", -1)) {
-        excluded.add(name.strip().toLowerCase(Locale.ROOT));
-      }
-    }
+    // A field that Connection names is sent too: without its condition, a write would always apply.
     for (Map.Entry<String, String> field : exchange.request().headers()) {
-      if (!excluded.contains(field.getKey().toLowerCase(Locale.ROOT))) {
+      if (!NOT_SENT.contains(field.getKey().toLowerCase(Locale.ROOT))) {
         headers.add(field.getKey(), field.getValue());
       }
     }
     headers
         .set(HttpHeaderNames.HOST, host)
-        .add(HttpHeaderNames.VIA, VIA)
         .set(Request.FORWARDED, exchange.caller().forwardedFor());
+    if (!isCertifiedNode(exchange)) {
+      headers.add(HttpHeaderNames.VIA, VIA);
+    }
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.request().authorizations());
     SequenceHeader sequence = exchange.request().sequence();
     if (sequence != null) {
@@ -98,6 +96,14 @@ final class ForwardedHeaders {
         Unpooled.wrappedBuffer(body),
         headers,
         DefaultHttpHeadersFactory.trailersFactory().newHeaders());
+  }
+
+  /**
+   * A certificate cannot be passed on. This node's own has the same rights, and counts only in a
+   * request without Via.
+   */
+  private static boolean isCertifiedNode(Exchange exchange) {
+    return exchange.caller().hasNodeCertificate() && exchange.request().login().equals(Login.NODE);
   }
 
   /** Builds the client's response from the leader's, with a complete or a streamed body. */

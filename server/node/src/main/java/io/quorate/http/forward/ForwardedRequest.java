@@ -70,6 +70,10 @@ final class ForwardedRequest {
   private final Runnable releaseShare;
   private final long startNanos;
   private final boolean mayReturnValues;
+
+  /** Such a timeout is never replaced, so that the leader rejects it. */
+  private final boolean hasInvalidTimeout;
+
   private long deadlineNanos;
 
   /** Executes the request if it arrived after this node became the leader; else null. */
@@ -127,10 +131,10 @@ final class ForwardedRequest {
     long now = System.nanoTime();
     this.startNanos = exchange.startNanos(now);
     this.waited = startNanos != now;
-    // The leader rejects an invalid timeout, so errors are ignored here.
+    ValidationErrors errors = new ValidationErrors();
     this.timeoutNanos =
-        Parameters.timeoutNanos(
-            exchange.request().query(), defaultTimeoutNanos, new ValidationErrors());
+        Parameters.timeoutNanos(exchange.request().query(), defaultTimeoutNanos, errors);
+    this.hasInvalidTimeout = errors.any();
     this.wait = exchange.request().isWaitingWrite() ? parseWait(exchange.request().query()) : null;
     if (wait != null && !lane.equals(Lane.WAIT)) {
       this.wait = new WaitParameters(SHORTEST_WAIT_NANOS, SHORTEST_WAIT_NANOS, wait.ticket());
@@ -271,7 +275,7 @@ final class ForwardedRequest {
 
   /** Returns the path and query, with the timeout and the wait reduced to the remaining time. */
   private String target() {
-    if (!waited && !probing && !isWaitCutShort()) {
+    if (hasInvalidTimeout || (!waited && !probing && !isWaitCutShort())) {
       return exchange.request().target();
     }
     Query query =

@@ -61,7 +61,7 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
   public void send(String url, LeaderConnections connections, long timeoutNanos, EventLoop loop) {
     connections.acquire(
         loop,
-        url,
+        Destination.anyServer(url),
         Lane.CONTROL,
         Urgency.IN_TURN,
         (connection, failure) -> {

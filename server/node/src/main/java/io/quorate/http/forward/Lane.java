@@ -28,7 +28,9 @@ record Lane(Kind kind, int followers, int zones) {
     /** Requests for the reports of other members, which may be frozen. */
     REPORT,
     /** The requests of this node and of administrators. The leader serves few snapshots at once. */
-    CONTROL
+    CONTROL,
+    /** The checks of new connections, which are closed afterwards. */
+    PROBE
   }
 
   static final Lane READ = of(Kind.READ);
@@ -46,6 +48,7 @@ record Lane(Kind kind, int followers, int zones) {
   static final Lane STREAM = of(Kind.STREAM);
   static final Lane REPORT = of(Kind.REPORT);
   static final Lane CONTROL = of(Kind.CONTROL);
+  static final Lane PROBE = of(Kind.PROBE);
 
   private static Lane of(Kind kind) {
     return new Lane(kind, 0, 0);
@@ -55,7 +58,7 @@ record Lane(Kind kind, int followers, int zones) {
   boolean isOrdered() {
     return switch (kind) {
       case READ, LOW_QUORUM, DEFAULT_QUORUM, HIGH_QUORUM -> true;
-      case WAIT, STREAM, REPORT, CONTROL -> false;
+      case WAIT, STREAM, REPORT, CONTROL, PROBE -> false;
     };
   }
 
@@ -63,7 +66,7 @@ record Lane(Kind kind, int followers, int zones) {
   boolean isRationed() {
     return switch (kind) {
       case LOW_QUORUM, HIGH_QUORUM, WAIT, STREAM -> true;
-      case READ, DEFAULT_QUORUM, REPORT, CONTROL -> false;
+      case READ, DEFAULT_QUORUM, REPORT, CONTROL, PROBE -> false;
     };
   }
 
@@ -76,7 +79,7 @@ record Lane(Kind kind, int followers, int zones) {
       case READ, LOW_QUORUM, DEFAULT_QUORUM -> isOrdered();
       case HIGH_QUORUM ->
           kind == Kind.HIGH_QUORUM && followers >= other.followers && zones >= other.zones;
-      case WAIT, STREAM, REPORT, CONTROL -> kind == other.kind;
+      case WAIT, STREAM, REPORT, CONTROL, PROBE -> kind == other.kind;
     };
   }
 }

@@ -13,9 +13,11 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.concurrent.Future;
 import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
 import io.quorate.peer.connect.ConnectionFailure;
@@ -58,6 +60,18 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   private record Pending(HttpMethod method, Receiver receiver) {}
 
+  /** Takes the responses of a client that has left. */
+  private static final Receiver DISCARD =
+      new Receiver() {
+        @Override
+        public void onResponse(Response response) {
+          response.release();
+        }
+
+        @Override
+        public void onFailure(String reason) {}
+      };
+
   private static final String EVENTS = Response.EVENTS.toString();
 
   private static final Pattern KEEP_ALIVE_TIMEOUT = Pattern.compile("(?i)\\btimeout=([0-9]{1,6})");
@@ -92,6 +106,15 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   private long keepAliveUntilNanos = Long.MAX_VALUE;
 
   /**
+   * Whether a response had {@link Response#NODE_MARK}. A node of 2.0 marks none, and a later one
+   * all.
+   */
+  private boolean marksResponses;
+
+  /** Closes the connection if the responses of a client that has left take too long; else null. */
+  private @Nullable Future<?> discardTimeout;
+
+  /**
    * @param host the value of the Host header
    */
   LeaderConnectionHandler(String host, Consumer<Channel> release, BooleanSupplier poolHasWaiters) {
@@ -102,6 +125,14 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   String host() {
     return host;
+  }
+
+  boolean marksResponses() {
+    return marksResponses;
+  }
+
+  static String otherServer(HttpResponseStatus status) {
+    return "another server responds at its address, with status " + status.code();
   }
 
   /** Whether the connection can be reused. A request that races with the leader's close is lost. */
@@ -143,6 +174,33 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     release.accept(reset());
   }
 
+  /**
+   * Discards the responses to the requests in flight, and then returns the connection to its pool.
+   * A new connection for each client that gives up would slow a busy leader further, so that more
+   * clients give up.
+   */
+  void discardResponses(long timeoutNanos) {
+    if (head != null) {
+      fail("the client disconnected");
+      return;
+    }
+    for (int left = pending.size(); left > 0; left--) {
+      pending.add(new Pending(pending.remove().method(), DISCARD));
+    }
+    discardTimeout =
+        channel()
+            .eventLoop()
+            .schedule(() -> fail("it did not respond in time"), timeoutNanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void release(Channel open) {
+    if (discardTimeout != null) {
+      discardTimeout.cancel(false);
+      discardTimeout = null;
+    }
+    release.accept(open);
+  }
+
   /** Fails the requests in flight, if any, and closes the connection. */
   void fail(String reason) {
     StreamedBody aborted = streaming;
@@ -156,7 +214,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
     Channel open = reset();
     open.close();
-    release.accept(open);
+    release(open);
     if (aborted != null) {
       aborted.abort(reason);
     }
@@ -199,6 +257,12 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
     if (message instanceof HttpResponse response
         && response.status().codeClass() != HttpStatusClass.INFORMATIONAL) {
+      boolean marked = response.headers().contains(Response.NODE_MARK);
+      if (marksResponses && !marked) {
+        fail(otherServer(response.status()));
+        return;
+      }
+      marksResponses = marked;
       head = response;
       buffered = ctx.alloc().buffer();
     }
@@ -255,7 +319,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
       open.close();
     }
     if (pending.isEmpty()) {
-      release.accept(open);
+      release(open);
     }
     if (body != null) {
       body.end();

@@ -2,14 +2,10 @@ package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.access.Login;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
-import io.quorate.peer.connect.ConnectionFailure;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +33,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
 
   private final LeaderConnections connections;
   private final Exchange exchange;
-  private final String url;
+  private final Destination member;
   private final Listener listener;
 
   /** Null until the request is sent. */
@@ -47,16 +43,24 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
   private @Nullable ScheduledFuture<?> timeout;
 
   public ReportRequest(
-      LeaderConnections connections, Exchange exchange, String url, Listener listener) {
+      LeaderConnections connections,
+      Exchange exchange,
+      String url,
+      @Nullable String clusterId,
+      Listener listener) {
     this.connections = connections;
     this.exchange = exchange;
-    this.url = url;
+    // Without a token to protect, a member reports even if it does not know its cluster yet.
+    this.member =
+        exchange.request().authorizations().isEmpty()
+            ? Destination.anyServer(url)
+            : Destination.node(url, clusterId);
     this.listener = listener;
   }
 
   /** Whether earlier requests occupy all connections to the member. */
   public boolean wouldQueue() {
-    return connections.isExhausted(exchange.loop(), url, Lane.REPORT);
+    return connections.isExhausted(exchange.loop(), member, Lane.REPORT);
   }
 
   /**
@@ -69,12 +73,12 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
     timeout = exchange.loop().schedule(this::expire, timeoutMillis, TimeUnit.MILLISECONDS);
     connections.acquire(
         exchange.loop(),
-        url,
+        member,
         Lane.REPORT,
         Urgency.IN_TURN,
         (acquired, failure) -> {
           if (acquired == null) {
-            onFailure(ConnectionFailure.describe(Objects.requireNonNull(failure)));
+            onFailure(LeaderConnections.describe(Objects.requireNonNull(failure)));
           } else if (timeout == null) {
             acquired.returnToPool();
           } else {
@@ -85,13 +89,7 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
   }
 
   private FullHttpRequest request(String target, String host) {
-    FullHttpRequest request = ForwardedHeaders.request(exchange, target, host, new byte[0]);
-    if (exchange.caller().hasNodeCertificate() && exchange.request().login().equals(Login.NODE)) {
-      // A certificate cannot be passed on. This node's own has the same rights, but counts only in
-      // a request that is not marked as forwarded.
-      request.headers().remove(HttpHeaderNames.VIA).remove(Request.FORWARDED);
-    }
-    return request.setMethod(HttpMethod.GET);
+    return ForwardedHeaders.request(exchange, target, host, new byte[0]).setMethod(HttpMethod.GET);
   }
 
   private void expire() {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests a report from all other members in parallel, and needs no leader for that. Each member
@@ -59,7 +60,8 @@ public final class Gatherer {
       reports =
           directory
               .list()
-              .thenComposeAsync(members -> request(exchange, members, target), exchange.loop())
+              .thenComposeAsync(
+                  members -> request(exchange, node.clusterId(), members, target), exchange.loop())
               .whenComplete((gathered, failure) -> permits.release())
               .thenApply(gathered -> rememberNames(gathered, directory));
     } else {
@@ -82,12 +84,12 @@ public final class Gatherer {
   }
 
   private CompletionStage<List<MemberReport>> request(
-      Exchange exchange, List<KnownMember> members, String target) {
+      Exchange exchange, @Nullable String clusterId, List<KnownMember> members, String target) {
     List<PendingReport> pending =
         members.stream()
             .map(member -> new PendingReport(exchange, member, silent, memory))
             .toList();
-    pending.forEach(report -> report.start(connections, target));
+    pending.forEach(report -> report.start(connections, clusterId, target));
     return CompletableFuture.allOf(
             pending.stream().map(PendingReport::result).toArray(CompletableFuture<?>[]::new))
         .thenApply(done -> pending.stream().map(PendingReport::take).toList());

@@ -10,6 +10,7 @@ import io.quorate.replication.api.KnownMember;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The wait for one member's report. Owned by the event loop of the client's connection. */
 final class PendingReport implements ReportRequest.Listener {
@@ -40,11 +41,11 @@ final class PendingReport implements ReportRequest.Listener {
     this.memory = memory;
   }
 
-  void start(LeaderConnections connections, String target) {
+  void start(LeaderConnections connections, @Nullable String clusterId, String target) {
     if (member.self()) {
       complete(State.OK, "");
     } else {
-      send(new ReportRequest(connections, exchange, member.url(), this), target);
+      send(new ReportRequest(connections, exchange, member.url(), clusterId, this), target);
     }
   }
 

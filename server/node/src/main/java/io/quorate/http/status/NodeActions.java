@@ -66,6 +66,17 @@ public final class NodeActions {
     exchange.respond(ok());
   }
 
+  /** As {@link #live}, but names the cluster to a follower that checks its connection. */
+  public void liveInCluster(Exchange exchange) {
+    String clusterId = exchange.request().isForwarded() ? replica.node().clusterId() : null;
+    if (clusterId == null) {
+      live(exchange);
+    } else {
+      exchange.respond(
+          Response.json(JsonText.object(json -> json.writeStringField("cluster_id", clusterId))));
+    }
+  }
+
   /** Reports readiness. Only authorized callers get the reason. */
   public void ready(Exchange exchange) {
     ValidationErrors errors = new ValidationErrors();

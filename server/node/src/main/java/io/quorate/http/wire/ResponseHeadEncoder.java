@@ -37,6 +37,9 @@ public final class ResponseHeadEncoder {
   private static final AsciiString NO_STORE =
       Response.field(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
 
+  private static final AsciiString NODE_MARK =
+      Response.field(AsciiString.cached(Response.NODE_MARK), "true");
+
   private static final AsciiString CLOSE_END = CLOSE.concat(LINE_END);
 
   /** A complete 100 Continue. */
@@ -97,6 +100,9 @@ public final class ResponseHeadEncoder {
   void head(AsciiBuilder text, Exchange exchange, Response response, boolean last) {
     statusAndHeaders(text, response, exchange.request().isHttp11());
     text.add(IgnoredParameters.field(exchange.request())).add(date());
+    if (exchange.request().isForwarded()) {
+      text.add(NODE_MARK);
+    }
     if (exchange.request().isPeerRequest()) {
       text.add(last ? CLOSE_END : LINE_END);
     } else {

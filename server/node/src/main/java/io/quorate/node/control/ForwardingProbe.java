@@ -1,16 +1,13 @@
 package io.quorate.node.control;
 
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.view.LeaderAddress;
-import io.quorate.http.exchange.Route;
-import io.quorate.http.forward.InternalRequest;
 import io.quorate.http.forward.LeaderConnections;
-import io.quorate.replication.api.LeaderSearch;
+import io.quorate.replication.api.NodeServices;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +17,21 @@ import org.jspecify.annotations.Nullable;
  * call {@link #problem}.
  */
 public final class ForwardingProbe {
+
   private static final long INTERVAL_MILLIS = 1_000;
 
-  /** While probes succeed, only one in this many polls sends one. */
-  private static final int POLLS_PER_PROBE = 2;
+  /**
+   * While the leader stays and nothing fails, one in this many polls sends a probe. A probe every
+   * two seconds took a sixth of an idle follower's CPU time.
+   */
+  static final int POLLS_PER_PROBE = 30;
 
-  /** Sends a request to the node at a URL. */
+  /** Checks a new connection to the node at a URL. */
   interface Sender {
-    void send(String url, BiConsumer<HttpResponseStatus, String> callback);
+    /**
+     * @param callback receives the problem, or null
+     */
+    void send(String url, Consumer<@Nullable String> callback);
   }
 
   /**
@@ -36,32 +40,42 @@ public final class ForwardingProbe {
   private record Failure(String url, String reason, boolean reported) {}
 
   private final Supplier<Optional<String>> leaderUrl;
+  private final LongSupplier failedRequests;
   private final Sender sender;
+
   private boolean inFlight;
   private boolean everSucceeded;
-  private long polls;
+  private int pollsSinceProbe;
+  private long failedRequestsAtProbe;
+
+  /** Null unless the latest probe succeeded, and a leader was known ever since. */
+  private @Nullable String reachedUrl;
 
   /** Null if the latest probe succeeded, or no leader was known since. */
   private volatile @Nullable Failure failure;
 
-  ForwardingProbe(Supplier<Optional<String>> leaderUrl, Sender sender) {
+  /**
+   * @param failedRequests grows with each forwarded request that fails
+   */
+  ForwardingProbe(
+      Supplier<Optional<String>> leaderUrl, LongSupplier failedRequests, Sender sender) {
     this.leaderUrl = leaderUrl;
+    this.failedRequests = failedRequests;
     this.sender = sender;
   }
 
   /** Probes every leader other than the node at {@code ownUrl}, until the loop stops. */
   public static ForwardingProbe start(
-      LeaderSearch search,
-      String ownUrl,
-      LeaderConnections connections,
-      long linkTimeoutNanos,
-      EventLoop loop) {
+      NodeServices node, String ownUrl, LeaderConnections connections, EventLoop loop) {
     ForwardingProbe probe =
         new ForwardingProbe(
-            () -> search.found().map(LeaderAddress::peerUrl).filter(url -> !url.equals(ownUrl)),
-            (url, callback) ->
-                new InternalRequest(HttpMethod.GET, Route.LIVE.path(), "", callback)
-                    .send(url, connections, 2 * linkTimeoutNanos, loop));
+            () ->
+                node.leaderSearch()
+                    .found()
+                    .map(LeaderAddress::peerUrl)
+                    .filter(url -> node.clusterId() != null && !url.equals(ownUrl)),
+            connections::failures,
+            (url, callback) -> connections.probe(loop, url, node.clusterId(), callback));
     loop.scheduleWithFixedDelay(probe::poll, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return probe;
   }
@@ -70,24 +84,34 @@ public final class ForwardingProbe {
     String url = leaderUrl.get().orElse(null);
     if (url == null) {
       failure = null;
-    } else if (!inFlight && (failure != null || !everSucceeded || ++polls % POLLS_PER_PROBE == 0)) {
+      reachedUrl = null;
+    } else if (!inFlight && isDue(url)) {
       inFlight = true;
-      sender.send(url, (status, text) -> onResult(url, status, text));
+      pollsSinceProbe = 0;
+      failedRequestsAtProbe = failedRequests.getAsLong();
+      sender.send(url, problem -> onResult(url, problem));
     }
   }
 
-  private void onResult(String url, HttpResponseStatus status, String text) {
+  private boolean isDue(String url) {
+    pollsSinceProbe++;
+    return !url.equals(reachedUrl)
+        || failedRequests.getAsLong() != failedRequestsAtProbe
+        || pollsSinceProbe >= POLLS_PER_PROBE;
+  }
+
+  private void onResult(String url, @Nullable String problem) {
     inFlight = false;
-    if (status.equals(HttpResponseStatus.OK)) {
+    if (problem == null) {
       everSucceeded = true;
+      reachedUrl = url;
       failure = null;
       return;
     }
     Failure previous = failure;
     boolean repeated = previous != null && previous.url().equals(url);
-    String reason =
-        status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE) ? text : "it responds with " + status;
-    failure = new Failure(url, reason, repeated || !everSucceeded);
+    reachedUrl = null;
+    failure = new Failure(url, problem, repeated || !everSucceeded);
   }
 
   /** Why this node cannot forward to its current leader; null if nothing suggests that. */

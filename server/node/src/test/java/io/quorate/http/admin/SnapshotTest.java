@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot that is streamed while it is produced. */
 final class SnapshotTest {
+  private static final String OWN_SNAPSHOT = "/v1/snapshot?leader=false";
 
-  private static final String GET = Wire.request("GET", "/v1/snapshot", "");
+  private static final String GET = Wire.request("GET", OWN_SNAPSHOT, "");
 
   private final TestFollower follower = new TestFollower();
   private final Wire wire = new Wire(follower);
@@ -43,7 +44,7 @@ final class SnapshotTest {
   @Test
   void bodyConsistsOfAllParts() {
     snapshot.part("ab").part("").part("c".repeat(100_000)).part("d");
-    ReceivedResponse response = wire.call("GET", "/v1/snapshot");
+    ReceivedResponse response = wire.call("GET", OWN_SNAPSHOT);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(response.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -55,17 +56,17 @@ final class SnapshotTest {
 
   @Test
   void snapshotTakenWithoutALeaderIsMarkedEvenIfOneHasAppearedSince() {
-    assertThat(wire.call("GET", "/v1/snapshot").header("Snapshot-May-Be-Behind")).isEmpty();
+    assertThat(wire.call("GET", OWN_SNAPSHOT).header("Snapshot-May-Be-Behind")).isEmpty();
     use(new TestSnapshot()).mayBeBehind = true;
 
-    assertThat(wire.call("GET", "/v1/snapshot").header("Snapshot-May-Be-Behind")).isEqualTo("true");
+    assertThat(wire.call("GET", OWN_SNAPSHOT).header("Snapshot-May-Be-Behind")).isEqualTo("true");
   }
 
   @Test
   void leaderThatDiffersSendsNoSnapshot() {
     TestLeader differing = new TestLeader(1);
     differing.fenced = true;
-    ReceivedResponse refused = new Wire(differing).call("GET", "/v1/snapshot");
+    ReceivedResponse refused = new Wire(differing).call("GET", OWN_SNAPSHOT);
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("data differs");
   }
@@ -91,12 +92,12 @@ final class SnapshotTest {
     assertThat(responses.get(2).text()).isEqualTo("v");
     assertThat(responses.get(3).text()).startsWith("{\"id\":\"f0\"");
     use(new TestSnapshot()).part("again");
-    assertThat(wire.call("GET", "/v1/snapshot").text()).isEqualTo("again");
+    assertThat(wire.call("GET", OWN_SNAPSHOT).text()).isEqualTo("again");
   }
 
   @Test
   void headHasTheSameFieldsAndCreatesNoSnapshot() {
-    ReceivedResponse head = wire.call("HEAD", "/v1/snapshot");
+    ReceivedResponse head = wire.call("HEAD", OWN_SNAPSHOT);
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(head.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -122,7 +123,7 @@ final class SnapshotTest {
   void connectionClosesAfterTheSnapshotIfRequested() {
     snapshot.part("a");
     CompletableFuture<ByteBuf> later = snapshot.later();
-    wire.send(Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
+    wire.send(Wire.request("GET", OWN_SNAPSHOT, "", "Connection: close"));
     assertThat(wire.isOpen()).isTrue();
     later.complete(TestSnapshot.bytes("b"));
     ReceivedResponse response = wire.response();
@@ -162,7 +163,7 @@ final class SnapshotTest {
     assertThat(abandoned.closed).hasValue(1);
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).part("c");
-      assertThat(wire.another().call("GET", "/v1/snapshot").text()).isEqualTo("c");
+      assertThat(wire.another().call("GET", OWN_SNAPSHOT).text()).isEqualTo("c");
     }
   }
 
@@ -184,14 +185,14 @@ final class SnapshotTest {
     Wire one = wire.another().send(GET);
     use(new TestSnapshot()).later();
     wire.another().send(GET);
-    ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.call("GET", OWN_SNAPSHOT);
     refused.assertUnavailable();
     assertThat(refused.text()).contains("2 snapshots are being sent");
-    assertThat(wire.call("HEAD", "/v1/snapshot").status()).isEqualTo(200);
+    assertThat(wire.call("HEAD", OWN_SNAPSHOT).status()).isEqualTo(200);
     first.complete(TestSnapshot.bytes("a"));
     assertThat(one.response().text()).isEqualTo("a");
     use(new TestSnapshot()).part("b");
-    assertThat(wire.call("GET", "/v1/snapshot").text()).isEqualTo("b");
+    assertThat(wire.call("GET", OWN_SNAPSHOT).text()).isEqualTo("b");
   }
 
   @Test
@@ -199,7 +200,7 @@ final class SnapshotTest {
     disconnectTwoWaitingClients();
     for (int i = 0; i < 2; i++) {
       use(new TestSnapshot()).part("c");
-      assertThat(wire.another().call("GET", "/v1/snapshot").text()).isEqualTo("c");
+      assertThat(wire.another().call("GET", OWN_SNAPSHOT).text()).isEqualTo("c");
     }
   }
 
@@ -250,7 +251,7 @@ final class SnapshotTest {
   @Test
   void followerThatHasNotCaughtUpRefusesAndNamesTheLeader() {
     follower.caughtUp = false;
-    ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.call("GET", OWN_SNAPSHOT);
     refused.assertUnavailable();
     assertThat(refused.text()).contains("send the request to the leader at http://leader:8080");
     assertThat(snapshot.requestedParts).hasValue(0);
@@ -261,10 +262,10 @@ final class SnapshotTest {
     TestLeader stopped = new TestLeader(1);
     stopped.stopLeading();
     for (String method : List.of("GET", "HEAD")) {
-      ReceivedResponse refused = new Wire(stopped).call(method, "/v1/snapshot");
+      ReceivedResponse refused = new Wire(stopped).call(method, OWN_SNAPSHOT);
       refused.assertUnavailable();
     }
-    assertThat(new Wire(stopped).call("GET", "/v1/snapshot").text())
+    assertThat(new Wire(stopped).call("GET", OWN_SNAPSHOT).text())
         .contains("cannot serve now: " + stopped.servingState().describe());
   }
 
@@ -282,7 +283,7 @@ final class SnapshotTest {
   void followerWithoutAStateAtOneVersionRefusesAndNamesTheLeader() {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning = CompletableFuture.completedFuture(false);
-      ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
+      ReceivedResponse refused = wire.call("GET", OWN_SNAPSHOT);
       refused.assertUnavailable();
       assertThat(refused.text())
           .contains("for 5 s this node never had exactly the data of one version")
@@ -297,7 +298,7 @@ final class SnapshotTest {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning =
           CompletableFuture.failedFuture(new IllegalStateException("planted"));
-      assertThat(wire.another().call("GET", "/v1/snapshot").status()).isEqualTo(500);
+      assertThat(wire.another().call("GET", OWN_SNAPSHOT).status()).isEqualTo(500);
       assertThat(snapshot.closed).hasValue(1);
     }
   }
@@ -318,7 +319,7 @@ final class SnapshotTest {
   @Test
   void http10ClientGetsABodyThatEndsWithTheConnection() {
     snapshot.part("ab").part("").part("c".repeat(100_000));
-    wire.send("GET /v1/snapshot HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
+    wire.send("GET /v1/snapshot?leader=false HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
     assertThat(new String(wire.received(), ISO_8859_1))
         .startsWith("HTTP/1.1 200 OK\r\n")
         .contains("connection: close\r\n")
@@ -330,7 +331,7 @@ final class SnapshotTest {
 
   @Test
   void leaderSendsItsOwnSnapshot() {
-    ReceivedResponse response = new Wire(new TestLeader(1)).call("GET", "/v1/snapshot");
+    ReceivedResponse response = new Wire(new TestLeader(1)).call("GET", OWN_SNAPSHOT);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body()).isEmpty();
   }

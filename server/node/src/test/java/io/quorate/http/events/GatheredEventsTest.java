@@ -13,6 +13,7 @@ import io.quorate.http.Loopback;
 import io.quorate.http.TestFollower;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.forward.ReportRequest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,6 +52,12 @@ final class GatheredEventsTest {
     member.createContext(
         "/",
         exchange -> {
+          exchange.getResponseHeaders().set(Response.NODE_MARK, "true");
+          if (exchange.getRequestURI().getPath().equals("/livez")) {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+            return;
+          }
           requests.add(
               exchange.getRequestURI()
                   + " "

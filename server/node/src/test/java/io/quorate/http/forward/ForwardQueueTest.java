@@ -201,6 +201,8 @@ final class ForwardQueueTest {
       follower.node.leaderSearch.setLeader("http://127.0.0.1:" + leader.getLocalPort());
       Loopback.send(progressing, Wire.request("PUT", "/v1/kv/k?timeout=100ms", "v") + LAST);
       try (Socket upstream = leader.accept()) {
+        assertThat(ScriptedLeader.head(upstream.getInputStream())).startsWith("GET /livez");
+        Loopback.send(upstream, ScriptedLeader.CHECKED);
         assertThat(upstream.getInputStream().read()).isNotNegative();
         Loopback.send(stalled, Wire.request("PUT", "/v1/kv/k?timeout=400ms", "v") + LAST);
         await()
@@ -209,7 +211,7 @@ final class ForwardQueueTest {
                   Loopback.send(upstream, "HTTP/1.1 100 Continue\r\n\r\n");
                   return stalled.getInputStream().available() > 0;
                 });
-        Loopback.send(upstream, DONE);
+        Loopback.send(upstream, ScriptedLeader.marked(DONE));
 
         assertThat(Loopback.untilClosed(stalled).get(0).text()).contains("did not respond in time");
         assertThat(Loopback.untilClosed(progressing).get(0).status()).isEqualTo(200);

@@ -6,6 +6,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
 import io.quorate.access.Secrets;
 import io.quorate.access.TestAuthority;
+import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.core.view.LeaderAddress;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +66,35 @@ final class ForwardedLoginTest {
       Loopback.send(socket, Wire.request(method, target, body, fields));
       socket.shutdownOutput();
       return ReceivedResponse.parse(socket.getInputStream().readAllBytes(), false).get(0);
+    }
+  }
+
+  @Test
+  void nodeCertificateHasItsRightsThroughAFollower() throws Exception {
+    CommandCredentials node =
+        CommandCredentials.read(
+            directory.resolve("ca.pem"),
+            directory.resolve("cert.pem"),
+            directory.resolve("key.pem"),
+            null,
+            Map.of());
+    try (Socket socket =
+        Objects.requireNonNull(node.tls())
+            .getSocketFactory()
+            .createSocket(Loopback.connect(port), "127.0.0.1", port, true)) {
+      Loopback.send(
+          socket,
+          Wire.request("PUT", "/v1/kv/other", "v")
+              + Wire.request("PUT", "/v1/kv/other", "v", "Authorization: Bearer " + token)
+              + Wire.request(
+                  "POST",
+                  "/v1/batch",
+                  BATCH,
+                  "Authorization: Bearer " + token,
+                  "Connection: close"));
+      assertThat(Loopback.untilClosed(socket))
+          .map(ReceivedResponse::status)
+          .containsExactly(200, 403, 403);
     }
   }
 

@@ -71,7 +71,7 @@ final class LeaderConnectionsTest {
   private Runnable acquire(Lane lane) {
     return connections.acquire(
         loop,
-        leader.url(),
+        Destination.node(leader.url(), null),
         lane,
         Urgency.IN_TURN,
         (connection, failure) -> {

@@ -10,6 +10,7 @@ import io.quorate.core.kv.Operation;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.BodyRefusal;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
@@ -137,9 +138,8 @@ public final class LeaderWrite implements Action {
     LeaseParameter.validate(lease, key, ttlMillis, errors);
     if (exchange.request().method().equals(HttpMethod.DELETE)) {
       validateDelete(exchange.request().query(), ttlMillis, graceMillis, errors);
-    } else if (!put && (ttlMillis <= 0 || exchange.request().announcesBody())) {
-      errors.badRequest(
-          "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
+    } else if (!put && ttlMillis <= 0) {
+      errors.badRequest(BodyRefusal.DETAIL);
     }
     GraceParameter.validate(graceMillis, ttlMillis, lease, errors);
     UnusedOptions.refuse(exchange, "", errors);
