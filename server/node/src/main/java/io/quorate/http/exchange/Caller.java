@@ -109,9 +109,14 @@ public final class Caller {
     return !encrypted && credentials.tls() == Credentials.Tls.REQUIRED;
   }
 
-  /** Returns the identity for a request without an Authorization header. */
-  public Login login() {
-    return certified ? Login.NODE : credentials.anonymous();
+  /**
+   * Returns the identity for a request without an Authorization header.
+   *
+   * @param forwarded whether the request has Via, in which case the forwarder's certificate confers
+   *     no rights
+   */
+  public Login login(boolean forwarded) {
+    return certified && !forwarded ? Login.NODE : credentials.anonymous();
   }
 
   /**
@@ -120,9 +125,9 @@ public final class Caller {
    *
    * @param value holds the header value between {@code from} and {@code to}
    */
-  public Login login(byte[] value, int from, int to) {
+  public Login login(byte[] value, int from, int to, boolean forwarded) {
     Login resolved = lookUp(value, from, to);
-    return certified && resolved.equals(Login.UNKNOWN) ? Login.NODE : resolved;
+    return certified && !forwarded && resolved.equals(Login.UNKNOWN) ? Login.NODE : resolved;
   }
 
   private Login lookUp(byte[] value, int from, int to) {
@@ -135,21 +140,16 @@ public final class Caller {
     return login;
   }
 
-  /**
-   * Returns the identity for these Authorization values.
-   *
-   * @param forwarded whether the request was forwarded, in which case the forwarder's certificate
-   *     confers no rights
-   */
+  /** Returns the identity for these Authorization values. */
   Login login(List<String> values, boolean forwarded) {
     if (values.isEmpty()) {
-      return forwarded ? credentials.anonymous() : login();
+      return login(forwarded);
     }
     if (values.size() > 1) {
       return Login.UNKNOWN;
     }
     byte[] value = values.get(0).strip().getBytes(StandardCharsets.ISO_8859_1);
-    return forwarded ? lookUp(value, 0, value.length) : login(value, 0, value.length);
+    return login(value, 0, value.length, forwarded);
   }
 
   /** Returns the last Authorization value that was looked up. The array must not be modified. */
@@ -184,7 +184,8 @@ public final class Caller {
   private Client identify(String name, @Nullable String forwardedFor) {
     ForwardedFor claim = forwardedFor == null ? null : ForwardedFor.parse(forwardedFor);
     if (claim != null
-        && (login().node() || credentials.verifiesAddress(claim.address(), claim.signature()))) {
+        && (login(/* forwarded= */ false).node()
+            || credentials.verifiesAddress(claim.address(), claim.signature()))) {
       return new Client(name, claim.address(), /* forwarded= */ false);
     }
     InetAddress from = address();

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param signature empty if the follower has no cluster token
  */
-record ForwardedFor(String address, String signature) {
+public record ForwardedFor(String address, String signature) {
   /** The value that names no client. */
   static final String UNNAMED = "true";
 
-  private static final int MAX_LENGTH = 80;
+  /** A longer value names no client. */
+  public static final int MAX_LENGTH = 80;
 
   /** Returns the header's value; null if the request was not forwarded. */
   static @Nullable String find(HttpHeaders headers) {

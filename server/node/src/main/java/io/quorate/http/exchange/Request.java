@@ -30,6 +30,9 @@ public final class Request {
    */
   public static final String FORWARDED = "quorate-forwarded";
 
+  /** What a follower adds to {@code Via}. */
+  public static final String VIA_FOLLOWER = "1.1 quorate";
+
   /**
    * Not Netty's EmptyHttpHeaders, whose initialization can deadlock with that of its superclass.
    */

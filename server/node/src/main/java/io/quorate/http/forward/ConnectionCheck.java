@@ -70,7 +70,7 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
     request
         .headers()
         .set(HttpHeaderNames.HOST, connection.host())
-        .set(HttpHeaderNames.VIA, ForwardedHeaders.VIA)
+        .set(HttpHeaderNames.VIA, Request.VIA_FOLLOWER)
         .set(Request.FORWARDED, "true");
     connection.send(request, this);
   }

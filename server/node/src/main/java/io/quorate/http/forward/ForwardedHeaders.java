@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Rewrites the headers of a forwarded request and its response (RFC 9110, section 7.6). */
 final class ForwardedHeaders {
 
-  /** What this node adds to {@code Via}. */
-  static final String VIA = "1.1 quorate";
-
   /** Hop-by-hop request headers, and those that this node consumes or sets itself. */
   private static final Set<String> NOT_SENT =
       Set.of(
@@ -79,7 +76,7 @@ final class ForwardedHeaders {
         .set(HttpHeaderNames.HOST, host)
         .set(Request.FORWARDED, exchange.caller().forwardedFor());
     if (!isCertifiedNode(exchange)) {
-      headers.add(HttpHeaderNames.VIA, VIA);
+      headers.add(HttpHeaderNames.VIA, Request.VIA_FOLLOWER);
     }
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.request().authorizations());
     SequenceHeader sequence = exchange.request().sequence();

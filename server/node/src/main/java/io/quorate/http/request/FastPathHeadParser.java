@@ -11,6 +11,7 @@ import io.quorate.core.data.Key;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.FastPathRequest.Form;
+import io.quorate.http.exchange.ForwardedFor;
 import io.quorate.http.exchange.Request;
 import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.HostName;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
  *          / "Authorization:" *SP *( SP / visible )                     at most once
  *          / "Quorate-Cluster:" *SP 16hexdigit                          at most once
+ *          / "Via:" *SP "1.1 quorate"
+ *          / "Quorate-Forwarded:" *SP 1*80( SP / visible )              at most once
  *          / "Idempotency-Key:" *SP a {@link SequenceHeader}            at most once
  * </pre>
  *
@@ -74,6 +77,9 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
   private static final AsciiString TYPE_NAME = AsciiString.cached("content-type:");
   private static final AsciiString CLUSTER_NAME = AsciiString.cached(NodeServices.CLUSTER + ":");
   private static final AsciiString SEQUENCE_NAME = AsciiString.cached(SequenceHeader.NAME + ":");
+  private static final AsciiString VIA_NAME = AsciiString.cached("via:");
+  private static final AsciiString FORWARDED_NAME = AsciiString.cached(Request.FORWARDED + ":");
+  private static final AsciiString VIA_FOLLOWER = AsciiString.cached(Request.VIA_FOLLOWER);
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
   private static final AsciiString JSON = AsciiString.cached(AcceptHeader.JSON);
@@ -120,6 +126,12 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
   private String lastCluster = "";
 
   private @Nullable SequenceHeader sequence;
+
+  private boolean viaSeen;
+  private boolean forwardedSeen;
+
+  /** The last parsed value of Quorate-Forwarded, cached like the query. */
+  private String lastForwardedFor = "";
 
   private FastPathHeadParser() {}
 
@@ -192,7 +204,7 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
 
   @Override
   public Login login(Caller caller) {
-    return !hasLogin() ? caller.login() : caller.login(bytes, loginStart, loginEnd);
+    return hasLogin() ? caller.login(bytes, loginStart, loginEnd, viaSeen) : caller.login(viaSeen);
   }
 
   @Override
@@ -207,7 +219,7 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
 
   @Override
   public @Nullable String forwardedFor() {
-    return null;
+    return forwardedSeen ? lastForwardedFor : null;
   }
 
   @Override
@@ -225,7 +237,7 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     if (queryEnd == keyEnd) {
       return Query.NONE;
     }
-    if (!isQuery(lastQuery.text())) {
+    if (!hasText(keyEnd + 1, queryEnd, lastQuery.text())) {
       lastQuery =
           new Query(
               new String(bytes, keyEnd + 1, queryEnd - keyEnd - 1, StandardCharsets.US_ASCII));
@@ -233,9 +245,8 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     return lastQuery;
   }
 
-  private boolean isQuery(String text) {
-    int start = keyEnd + 1;
-    if (text.length() != queryEnd - start) {
+  private boolean hasText(int start, int end, String text) {
+    if (text.length() != end - start) {
       return false;
     }
     for (int i = 0; i < text.length(); i++) {
@@ -253,6 +264,8 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     hostSeen = false;
     headers = Request.NO_HEADERS;
     clusterSeen = false;
+    viaSeen = false;
+    forwardedSeen = false;
     sequence = null;
     contentLength = -1;
     loginEnd = 0;
@@ -290,7 +303,9 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     return switch (bytes[at] | 0x20) {
       case 'h' -> consume(HOST_NAME) && host();
       case 'i' -> consume(SEQUENCE_NAME) && sequenceOnce();
-      case 'q' -> consume(CLUSTER_NAME) && clusterOnce();
+      case 'q' ->
+          consume(CLUSTER_NAME) ? clusterOnce() : consume(FORWARDED_NAME) && forwardedOnce();
+      case 'v' -> consume(VIA_NAME) && via();
       case 'u' -> consume(AGENT_NAME) && anyValue();
       case 'a' ->
           consume(ACCEPT_NAME)
@@ -360,6 +375,26 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     skip(VALUE);
     sequence = SequenceHeader.parse(bytes, start, at);
     return !duplicate && sequence != null && endOfLine();
+  }
+
+  private boolean via() {
+    viaSeen = true;
+    return value(VIA_FOLLOWER);
+  }
+
+  private boolean forwardedOnce() {
+    boolean duplicate = forwardedSeen;
+    forwardedSeen = true;
+    skipSpaces();
+    int start = at;
+    skip(VALUE);
+    if (duplicate || at == start || at - start > ForwardedFor.MAX_LENGTH || bytes[at - 1] == ' ') {
+      return false;
+    }
+    if (!hasText(start, at, lastForwardedFor)) {
+      lastForwardedFor = new String(bytes, start, at - start, StandardCharsets.US_ASCII);
+    }
+    return endOfLine();
   }
 
   private boolean clusterOnce() {
