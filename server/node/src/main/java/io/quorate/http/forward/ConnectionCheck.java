@@ -2,11 +2,8 @@ package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.quorate.client.http.JsonObject;
@@ -65,14 +62,11 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
   }
 
   private void send() {
-    FullHttpRequest request =
-        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, route.path());
-    request
-        .headers()
-        .set(HttpHeaderNames.HOST, connection.host())
-        .set(HttpHeaderNames.VIA, Request.VIA_FOLLOWER)
-        .set(Request.FORWARDED, "true");
-    connection.send(request, this);
+    var request =
+        new OutgoingRequest.Builder(HttpMethod.GET, route.path(), connection.host())
+            .field(HttpHeaderNames.VIA, Request.VIA_FOLLOWER)
+            .field(Request.FORWARDED, "true");
+    connection.send(request.build(), this);
   }
 
   @Override

@@ -1,32 +1,37 @@
 package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
 import io.quorate.access.Login;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.SequenceHeader;
 import io.quorate.replication.api.BodyParts;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the headers of a forwarded request and its response (RFC 9110, section 7.6). */
 final class ForwardedHeaders {
 
-  /** Hop-by-hop request headers, and those that this node consumes or sets itself. */
-  private static final Set<String> NOT_SENT =
-      Set.of(
+  private static final AsciiString FORWARDED = AsciiString.cached(Request.FORWARDED);
+  private static final AsciiString VIA = AsciiString.cached(Request.VIA_FOLLOWER);
+  static final AsciiString CLUSTER = AsciiString.cached(ClusterHeader.NAME);
+  static final AsciiString NODE_MARK = AsciiString.cached(Response.NODE_MARK);
+
+  /**
+   * Hop-by-hop request headers, and those that this node consumes or sets itself. A field that
+   * Connection names is sent nevertheless: without its condition, a write would always apply.
+   */
+  private static final Set<AsciiString> NOT_SENT =
+      names(
           "authorization",
           "connection",
           "content-length",
@@ -38,11 +43,13 @@ final class ForwardedHeaders {
           "te",
           "trailer",
           "transfer-encoding",
-          "upgrade");
+          "upgrade",
+          Request.FORWARDED,
+          ClusterHeader.NAME);
 
   /** Hop-by-hop response headers, and those that this node adds to every response. */
-  private static final Set<String> NOT_RETURNED =
-      Set.of(
+  private static final Set<AsciiString> NOT_RETURNED =
+      names(
           "cache-control",
           "connection",
           "content-length",
@@ -50,49 +57,36 @@ final class ForwardedHeaders {
           "date",
           "ignored-parameters",
           "keep-alive",
-          Response.NODE_MARK,
           "trailer",
-          "transfer-encoding");
+          "transfer-encoding",
+          Response.NODE_MARK);
 
   private static final String CORS_PREFIX = "access-control-";
 
   private ForwardedHeaders() {}
 
-  /**
-   * Builds the request to the leader.
-   *
-   * @param target path and query
-   * @param host the leader's host and port
-   */
-  static FullHttpRequest request(Exchange exchange, String target, String host, byte[] body) {
-    HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
-    // A field that Connection names is sent too: without its condition, a write would always apply.
-    for (Map.Entry<String, String> field : exchange.request().headers()) {
-      if (!NOT_SENT.contains(field.getKey().toLowerCase(Locale.ROOT))) {
-        headers.add(field.getKey(), field.getValue());
+  private static Set<AsciiString> names(String... lowerCase) {
+    return Stream.of(lowerCase).map(AsciiString::cached).collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Adds the client's headers to a request for another node. */
+  static OutgoingRequest.Builder addTo(OutgoingRequest.Builder out, Exchange exchange) {
+    Request request = exchange.request();
+    for (var fields = request.headers().iteratorCharSequence(); fields.hasNext(); ) {
+      Map.Entry<CharSequence, CharSequence> field = fields.next();
+      if (!NOT_SENT.contains(AsciiString.of(field.getKey()).toLowerCase())) {
+        out.field(field.getKey(), field.getValue());
       }
     }
-    headers
-        .set(HttpHeaderNames.HOST, host)
-        .set(Request.FORWARDED, exchange.caller().forwardedFor());
+    out.field(FORWARDED, exchange.caller().forwardedFor());
     if (!isCertifiedNode(exchange)) {
-      headers.add(HttpHeaderNames.VIA, Request.VIA_FOLLOWER);
+      out.field(HttpHeaderNames.VIA, VIA);
     }
-    headers.add(HttpHeaderNames.AUTHORIZATION, exchange.request().authorizations());
-    SequenceHeader sequence = exchange.request().sequence();
-    if (sequence != null) {
-      headers.add(SequenceHeader.NAME, sequence.toString());
+    for (String authorization : request.authorizations()) {
+      out.field(HttpHeaderNames.AUTHORIZATION, authorization);
     }
-    if (body.length > 0 || exchange.request().announcesBody()) {
-      headers.set(HttpHeaderNames.CONTENT_LENGTH, body.length);
-    }
-    return new DefaultFullHttpRequest(
-        HttpVersion.HTTP_1_1,
-        exchange.request().method(),
-        target,
-        Unpooled.wrappedBuffer(body),
-        headers,
-        DefaultHttpHeadersFactory.trailersFactory().newHeaders());
+    SequenceHeader sequence = request.sequence();
+    return sequence == null ? out : out.field(SequenceHeader.NAME, sequence.toString());
   }
 
   /**
@@ -105,16 +99,15 @@ final class ForwardedHeaders {
 
   /** Builds the client's response from the leader's, with a complete or a streamed body. */
   static Response response(HttpResponse head, ByteBuf body, @Nullable BodyParts parts) {
-    AsciiString fields = AsciiString.EMPTY_STRING;
-    for (Map.Entry<String, String> field : head.headers()) {
-      String name = field.getKey().toLowerCase(Locale.ROOT);
-      boolean isCors =
-          name.startsWith(CORS_PREFIX)
-              || (name.equals("vary") && field.getValue().equalsIgnoreCase("origin"));
-      if (!NOT_RETURNED.contains(name) && !isCors) {
-        fields = fields.concat(Response.field(new AsciiString(name), field.getValue()));
+    AsciiBuilder returned = AsciiBuilder.begin();
+    for (var fields = head.headers().iteratorCharSequence(); fields.hasNext(); ) {
+      Map.Entry<CharSequence, CharSequence> field = fields.next();
+      AsciiString name = AsciiString.of(field.getKey()).toLowerCase();
+      if (!NOT_RETURNED.contains(name) && !isCors(name, field.getValue())) {
+        returned.add(name).add(':').add(' ').addLatin1(field.getValue()).add('\r').add('\n');
       }
     }
+    var fields = new AsciiString(returned.toBytes(), false);
     String type = head.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
     return new Response(
         head.status(),
@@ -125,5 +118,11 @@ final class ForwardedHeaders {
         parts,
         false,
         RelayedOutcome.of(head.status(), body));
+  }
+
+  private static boolean isCors(AsciiString name, CharSequence value) {
+    return name.startsWith(CORS_PREFIX)
+        || (name.equals(HttpHeaderNames.VARY)
+            && HttpHeaderNames.ORIGIN.contentEqualsIgnoreCase(value));
   }
 }

@@ -2,12 +2,10 @@ package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.core.data.Key;
-import io.quorate.core.identity.ClusterHeader;
 import io.quorate.error.ErrorCode;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -258,19 +256,20 @@ final class ForwardedRequest {
    *
    * @param clusterId lets a node of another cluster refuse the request; null if there is none yet
    */
-  FullHttpRequest beginAttempt(String host, @Nullable String clusterId) {
+  OutgoingRequest beginAttempt(String host, @Nullable String clusterId) {
     sentNanos = System.nanoTime();
     if (waited) {
       timeoutNanos = Math.max(0, Math.min(timeoutNanos, remainingNanos()));
     }
-    FullHttpRequest request = ForwardedHeaders.request(exchange, target(), host, body);
+    var request = new OutgoingRequest.Builder(exchange.request().method(), target(), host);
+    ForwardedHeaders.addTo(request, exchange);
     if (clusterId != null) {
-      request.headers().set(ClusterHeader.NAME, clusterId);
+      request.field(ForwardedHeaders.CLUSTER, clusterId);
     }
     if (body.length > SMALL_BODY_BYTES) {
-      request.headers().set(HttpHeaderNames.CONNECTION, Formats.PROGRESS);
+      request.field(HttpHeaderNames.CONNECTION, Formats.PROGRESS);
     }
-    return request;
+    return request.build(body);
   }
 
   /** Returns the path and query, with the timeout and the wait reduced to the remaining time. */

@@ -1,14 +1,10 @@
 package io.quorate.http.forward;
 
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.http.exchange.Response;
 import io.quorate.peer.connect.ConnectionFailure;
 import java.nio.charset.StandardCharsets;
@@ -74,23 +70,14 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
         });
   }
 
-  private FullHttpRequest request(String host, String authorization) {
-    FullHttpRequest request =
-        new DefaultFullHttpRequest(
-            HttpVersion.HTTP_1_1,
-            method,
-            target,
-            Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
-    request
-        .headers()
-        .set(HttpHeaderNames.HOST, host)
-        // A name may resolve to several nodes, so let the next request reach another one.
-        .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-        .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
+  private OutgoingRequest request(String host, String authorization) {
+    var request = new OutgoingRequest.Builder(method, target, host);
+    // A name may resolve to several nodes, so let the next request reach another one.
+    request.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     if (!anonymous && !authorization.isEmpty()) {
-      request.headers().set(HttpHeaderNames.AUTHORIZATION, authorization);
+      request.field(HttpHeaderNames.AUTHORIZATION, authorization);
     }
-    return request;
+    return request.build(body.getBytes(StandardCharsets.UTF_8));
   }
 
   private void expire(LeaderConnectionHandler connection) {

@@ -3,16 +3,16 @@ package io.quorate.http.forward;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
@@ -58,7 +58,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
   }
 
-  private record Pending(HttpMethod method, Receiver receiver) {}
+  private record Pending(boolean isHead, Receiver receiver) {}
 
   /** Takes the responses of a client that has left. */
   private static final Receiver DISCARD =
@@ -71,6 +71,11 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
         @Override
         public void onFailure(String reason) {}
       };
+
+  private static final int MAX_CHUNK_BYTES = 64 << 10;
+
+  /** A redirect repeats the request's target, which may have three times a client's limit. */
+  private static final int MAX_HEADER_BYTES = 32 << 10;
 
   private static final String EVENTS = Response.EVENTS.toString();
 
@@ -102,6 +107,11 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** The body being streamed, or null. */
   private @Nullable StreamedBody streaming;
 
+  /** The last Keep-Alive header, and the timeout in it. */
+  private String keepAlive = "";
+
+  private long keepAliveNanos;
+
   /** The leader keeps the connection open until this time. */
   private long keepAliveUntilNanos = Long.MAX_VALUE;
 
@@ -125,6 +135,21 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   String host() {
     return host;
+  }
+
+  /**
+   * Creates the decoder that precedes this handler. It has to know which responses have no body.
+   */
+  HttpResponseDecoder newDecoder() {
+    var config =
+        new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES);
+    return new HttpResponseDecoder(config) {
+      @Override
+      protected boolean isContentAlwaysEmpty(HttpMessage response) {
+        return (!pending.isEmpty() && pending.element().isHead())
+            || super.isContentAlwaysEmpty(response);
+      }
+    };
   }
 
   boolean marksResponses() {
@@ -156,17 +181,10 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   /** Sends a request. The caller has just acquired the connection, or has a request in flight. */
-  void send(FullHttpRequest request, Receiver receiver) {
-    pending.add(new Pending(request.method(), receiver));
-    channel()
-        .writeAndFlush(request)
-        .addListener(
-            (ChannelFutureListener)
-                written -> {
-                  if (!written.isSuccess()) {
-                    fail(ConnectionFailure.describe(written.cause()));
-                  }
-                });
+  void send(OutgoingRequest request, Receiver receiver) {
+    pending.add(new Pending(request.isHead(), receiver));
+    // A failed write reaches exceptionCaught.
+    channel().writeAndFlush(request.toBuffer(channel().alloc()), channel().voidPromise());
   }
 
   /** Returns the connection to its pool unused. */
@@ -185,7 +203,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
       return;
     }
     for (int left = pending.size(); left > 0; left--) {
-      pending.add(new Pending(pending.remove().method(), DISCARD));
+      pending.add(new Pending(pending.remove().isHead(), DISCARD));
     }
     discardTimeout =
         channel()
@@ -257,7 +275,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
     if (message instanceof HttpResponse response
         && response.status().codeClass() != HttpStatusClass.INFORMATIONAL) {
-      boolean marked = response.headers().contains(Response.NODE_MARK);
+      boolean marked = response.headers().contains(ForwardedHeaders.NODE_MARK);
       if (marksResponses && !marked) {
         fail(otherServer(response.status()));
         return;
@@ -332,7 +350,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     BufferedBody body = large;
     if (body == null) {
       return ForwardedHeaders.response(
-          responseHead, buffered.retain(), headBody(request.method(), responseHead));
+          responseHead, buffered.retain(), headBody(request, responseHead));
     }
     body.add(buffered);
     body.end();
@@ -340,8 +358,8 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   /** A HEAD response declares a length but has no body. */
-  private static @Nullable BodyParts headBody(HttpMethod method, HttpResponse responseHead) {
-    return method.equals(HttpMethod.HEAD) ? new EmptyBodyParts(length(responseHead)) : null;
+  private static @Nullable BodyParts headBody(Pending request, HttpResponse responseHead) {
+    return request.isHead() ? new EmptyBodyParts(length(responseHead)) : null;
   }
 
   private static long length(HttpResponse responseHead) {
@@ -349,11 +367,14 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   private void recordKeepAlive(HttpResponse responseHead) {
-    Matcher timeout =
-        KEEP_ALIVE_TIMEOUT.matcher(responseHead.headers().get(HttpHeaderValues.KEEP_ALIVE, ""));
-    keepAliveUntilNanos =
-        System.nanoTime()
-            + (timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0);
+    String announced = responseHead.headers().get(HttpHeaderValues.KEEP_ALIVE, "");
+    if (!announced.equals(keepAlive)) {
+      Matcher timeout = KEEP_ALIVE_TIMEOUT.matcher(announced);
+      keepAlive = announced;
+      keepAliveNanos =
+          timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0;
+    }
+    keepAliveUntilNanos = System.nanoTime() + keepAliveNanos;
   }
 
   @Override

@@ -3,8 +3,6 @@ package io.quorate.http.forward;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
@@ -30,11 +28,6 @@ public final class LeaderConnections {
 
   /** Maximum connections per lane and event loop. Further requests wait for a free one. */
   public static final int MAX_POOL_SIZE = 256;
-
-  private static final int MAX_CHUNK_BYTES = 64 << 10;
-
-  /** A redirect repeats the request's target, which may have three times a client's limit. */
-  private static final int MAX_HEADER_BYTES = 32 << 10;
 
   private static final int MAX_CONTROL_POOL_SIZE = 8;
 
@@ -272,13 +265,7 @@ public final class LeaderConnections {
         .addLast(
             new FlushConsolidationHandler(
                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true))
-        .addLast(
-            new HttpClientCodec(
-                new HttpDecoderConfig()
-                    .setMaxChunkSize(MAX_CHUNK_BYTES)
-                    .setMaxHeaderSize(MAX_HEADER_BYTES),
-                false,
-                true))
+        .addLast(connection.newDecoder())
         .addLast(connection);
   }
 }

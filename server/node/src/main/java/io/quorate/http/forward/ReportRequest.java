@@ -1,7 +1,6 @@
 package io.quorate.http.forward;
 
 import io.netty.buffer.ByteBufUtil;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Exchange;
@@ -88,8 +87,10 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
         });
   }
 
-  private FullHttpRequest request(String target, String host) {
-    return ForwardedHeaders.request(exchange, target, host, new byte[0]).setMethod(HttpMethod.GET);
+  private OutgoingRequest request(String target, String host) {
+    return ForwardedHeaders.addTo(
+            new OutgoingRequest.Builder(HttpMethod.GET, target, host), exchange)
+        .build();
   }
 
   private void expire() {

@@ -58,6 +58,20 @@ public final class AsciiBuilder {
     return this;
   }
 
+  /** Appends one byte for each character. */
+  public AsciiBuilder addLatin1(CharSequence more) {
+    if (more instanceof AsciiString ascii) {
+      return add(ascii);
+    }
+    int count = more.length();
+    ensure(count);
+    for (int i = 0; i < count; i++) {
+      bytes[length + i] = AsciiString.c2b(more.charAt(i));
+    }
+    length += count;
+    return this;
+  }
+
   public AsciiBuilder add(char c) {
     ensure(1);
     bytes[length++] = AsciiString.c2b(c);

@@ -6,10 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
 import java.nio.charset.StandardCharsets;
@@ -31,12 +28,12 @@ final class LeaderConnectionHandlerTest {
   private final List<Response> responses = new ArrayList<>();
   private final LeaderConnectionHandler connection =
       new LeaderConnectionHandler("leader:80", free::add, () -> false);
-  private final EmbeddedChannel channel = new EmbeddedChannel(new HttpClientCodec(), connection);
+  private final EmbeddedChannel channel = new EmbeddedChannel(connection.newDecoder(), connection);
 
   @BeforeEach
   void sendRequest() {
     connection.send(
-        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/kv/k"),
+        new OutgoingRequest.Builder(HttpMethod.GET, "/v1/kv/k", "leader:80").build(),
         new LeaderConnectionHandler.Receiver() {
           @Override
           public void onResponse(Response response) {
