@@ -60,7 +60,7 @@ public final class ClusterReader {
       try {
         forwarded = attempt.open(Request.get("/v1/snapshot" + FROM_LEADER), type, timeout);
       } catch (RejectedException notForwarded) {
-        // The rights of a client certificate hold only on the node that has seen it.
+        // A follower of 2.0 does not forward the rights of a client certificate.
       }
     }
     return forwarded != null ? forwarded : attempt.open(Request.get("/v1/snapshot"), type, timeout);

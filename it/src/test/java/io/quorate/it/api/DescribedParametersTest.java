@@ -20,8 +20,11 @@ import org.yaml.snakeyaml.Yaml;
 /** Compares the query parameters in {@code openapi.yaml} with those that the server declares. */
 final class DescribedParametersTest {
 
+  private static final Set<Route> NOT_DESCRIBED =
+      Set.of(Route.PAGE, Route.PAGE_FILE, Route.REPLICATION, Route.UNKNOWN);
+
   @Test
-  void everyOperationHasTheParametersOfItsRoute() throws IOException {
+  void everyRouteIsDescribedWithItsParameters() throws IOException {
     assertThat(described()).isEqualTo(declared());
   }
 
@@ -29,7 +32,7 @@ final class DescribedParametersTest {
   private static Map<String, Set<String>> declared() {
     Map<String, Set<String>> declared = new TreeMap<>();
     for (Route route : Route.values()) {
-      if (!route.parameters().isEmpty()) {
+      if (!NOT_DESCRIBED.contains(route) && !route.injectsFaults()) {
         for (HttpMethod method : route.methods()) {
           declared.put(
               method.name().toLowerCase(Locale.ROOT) + " " + route.path(),
@@ -54,9 +57,7 @@ final class DescribedParametersTest {
         if (member.getValue() instanceof Map<?, ?> operation) {
           Set<String> names = new TreeSet<>(queryNames(item, description));
           names.addAll(queryNames(operation, description));
-          if (!names.isEmpty()) {
-            described.put(member.getKey() + " " + prefix, names);
-          }
+          described.put(member.getKey() + " " + prefix, names);
         }
       }
     }

@@ -90,7 +90,7 @@ public final class SpareController {
     }
   }
 
-  /** Queries the leader directly, because a forwarding node does not relay client certificates. */
+  /** Queries the leader directly, because a follower of 2.0 does not relay client certificates. */
   private void findLeader(String status) {
     StatusView view = StatusView.read(status);
     HttpUrl leader = view.leader();
