@@ -7,6 +7,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.Network;
+import io.quorate.it.support.client.Access;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -34,6 +35,12 @@ public final class ContainerEngine {
   public static final String RUN =
       System.getProperty(
           "it.run", HexFormat.of().toHexDigits(new SplittableRandom().nextLong(), 12));
+
+  /**
+   * Whether the first pass leaves its images to the pass with TLS, which then removes them. Both
+   * passes must run, with the same {@code it.run}.
+   */
+  static final boolean SHARES_IMAGE = Boolean.getBoolean("it.shareImage");
 
   /** The label in which Compose stores the name of its project. */
   public static final String COMPOSE_LABEL = "com.docker.compose.project";
@@ -158,9 +165,11 @@ public final class ContainerEngine {
   private static void removeAllOfThisRun() {
     removeAll(LABEL, RUN);
     removeAll(COMPOSE_LABEL, COMPOSE_PROJECT);
-    client().listImagesCmd().withLabelFilter(LABELS).exec().stream()
-        .map(Image::getId)
-        .forEach(ContainerEngine::removeImage);
+    if (!SHARES_IMAGE || Access.isSecured()) {
+      client().listImagesCmd().withLabelFilter(LABELS).exec().stream()
+          .map(Image::getId)
+          .forEach(ContainerEngine::removeImage);
+    }
     removeComposeImages();
   }
 

@@ -33,10 +33,14 @@ public final class NodeImage {
   }
 
   private static String build() {
+    String name = "quorate-it:" + ContainerEngine.RUN;
+    if (ContainerEngine.SHARES_IMAGE && exists(name)) {
+      return name;
+    }
     String shipped = Unchecked.get(() -> Files.readString(DOCKERFILE));
     String dockerfile = withJarsInPlaceOfTheBuildStage(shipped, label());
     ImageFromDockerfile image =
-        new ImageFromDockerfile("quorate-it:" + ContainerEngine.RUN, false)
+        new ImageFromDockerfile(name, false)
             .withFileFromString("Dockerfile", dockerfile)
             .withFileFromPath("docker", DOCKERFILE.resolveSibling("docker"))
             .withFileFromPath(ARCHIVE, DOCKERFILE.resolveSibling(ARCHIVE))
@@ -44,6 +48,10 @@ public final class NodeImage {
             .withTarget(TARGET)
             .withBuildImageCmdModifier(build -> build.withForcerm(true));
     return ContainerEngine.create(image::get);
+  }
+
+  private static boolean exists(String name) {
+    return !ContainerEngine.client().listImagesCmd().withReferenceFilter(name).exec().isEmpty();
   }
 
   /** Labels each stage, so that what it leaves behind can be found and removed. */
