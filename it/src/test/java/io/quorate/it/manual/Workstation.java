@@ -30,7 +30,7 @@ public final class Workstation implements AutoCloseable {
 
   public Workstation(Path directory) throws IOException {
     this.directory = directory;
-    installation = new Installation(directory);
+    installation = Installation.shared(directory);
     installation.set("QUORATE_URL", url(0));
     installation.set("HOME", directory.toString());
     installation.set("TMPDIR", directory.toString());
@@ -39,8 +39,7 @@ public final class Workstation implements AutoCloseable {
     }
     // At a real terminal, curl shows no progress either.
     Files.writeString(directory.resolve(".curlrc"), "no-progress-meter\n");
-    // These files block the class cache, whose training would outlive the test.
-    Files.createFile(installation.home().resolve("lib/quorate.jar.cache"));
+    // Another copy of the archive must not train a class cache here, which would outlive the test.
     Files.createFile(directory.resolve(".cache"));
   }
 
