@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.process.Launcher;
 import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.util.ClassCache;
 import io.quorate.it.support.util.Command;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.util.Jars;
@@ -161,8 +162,9 @@ final class DefaultsIT {
       Path workingDirectory, Path jar, Map<String, String> variables, String... arguments) {
     Map<String, String> withHome = new HashMap<>(variables);
     withHome.put("HOME", directory.toString());
-    List<String> command =
-        new ArrayList<>(List.of(Jars.java(), "-Xmx256m", "-jar", jar.toString()));
+    List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx256m"));
+    command.addAll(ClassCache.options(jar));
+    command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
         Jars.builder(command, withHome)
