@@ -84,7 +84,8 @@ final class OwnClusterTest {
                     "--followers",
                     "2",
                     "--writes",
-                    "2000",
+                    "300",
+                    "--connections=2", // the loaded passes then last until the node is killed
                     "--data-dir=" + directory,
                     "--warmup-limit",
                     "0s",
