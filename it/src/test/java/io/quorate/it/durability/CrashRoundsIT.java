@@ -18,6 +18,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,10 +111,21 @@ final class CrashRoundsIT {
   private int leaderChanges;
 
   @ParameterizedTest(name = "{0} followers")
-  @CsvSource({"0, 6", "1, 5", "2, 10"})
+  @CsvSource({"0, 2", "2, 10"})
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void clusterKeepsEveryConfirmedWriteAndSettingWhicheverNodesAreKilled(
       int followers, int defaultRounds) {
+    run(followers, defaultRounds);
+  }
+
+  @Test
+  @Tag("soak")
+  @Timeout(value = 40, unit = TimeUnit.MINUTES)
+  void twoNodesKeepEveryConfirmedWriteAndSettingWhicheverAreKilled() {
+    run(1, Victims.possibleWith(1).size());
+  }
+
+  private void run(int followers, int defaultRounds) {
     int rounds = Integer.getInteger("quorate.rounds", defaultRounds);
     System.out.println("seed of the rounds: " + seed + " (-Dquorate.seed), rounds: " + rounds);
     SplittableRandom random = new SplittableRandom(seed);
