@@ -13,9 +13,9 @@ import io.quorate.it.support.process.FakeWallClock;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.util.Eventually;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader that started before its machine's wall clock was corrected. */
 final class WallClockIT {
@@ -29,9 +29,18 @@ final class WallClockIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  @ParameterizedTest
-  @ValueSource(longs = {-DAYS, DAYS})
-  void timeToLiveCountsFromTheWriteDespiteClockChangesAndNewLeaders(long wrongDays) {
+  @Test
+  void timeToLiveCountsFromTheWriteAfterTheClockIsSetForwardAndUnderNewLeaders() {
+    correctClockAndChangeLeaders(-DAYS);
+  }
+
+  @Test
+  @Tag("soak")
+  void timeToLiveCountsFromTheWriteAfterTheClockIsSetBackAndUnderNewLeaders() {
+    correctClockAndChangeLeaders(DAYS);
+  }
+
+  private void correctClockAndChangeLeaders(long wrongDays) {
     FakeWallClock clock = FakeWallClock.create(nodes.directory());
     clock.set(TimeUnit.DAYS.toSeconds(wrongDays));
     ProcessCluster cluster = nodes.processes(clock.applyToLeader(ClusterPlan.withDisks(2)));

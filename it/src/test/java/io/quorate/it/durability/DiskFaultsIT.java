@@ -27,10 +27,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that are full, that fail, or that are damaged. */
 final class DiskFaultsIT {
@@ -236,14 +235,23 @@ final class DiskFaultsIT {
     throw new AssertionError(WRITES + " writes fit on a full disk");
   }
 
+  @Test
+  void leaderExitsWhenFsyncFailsAndAcknowledgedWritesSurvive() {
+    failFsyncOf("leader");
+  }
+
+  @Test
+  @Tag("soak")
+  void followerExitsWhenFsyncFailsAndAcknowledgedWritesSurvive() {
+    failFsyncOf("follower-1");
+  }
+
   /**
    * A failed fsync must never be treated as successful later, so the node stops responding and
    * exits.
    */
-  @ParameterizedTest
-  @ValueSource(strings = {"leader", "follower-1"})
   @SuppressWarnings("try") // the disk is not used in the block: fsync fails while it is open
-  void nodeExitsWhenFsyncFailsAndAcknowledgedWritesSurvive(String name) {
+  private void failFsyncOf(String name) {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     ProcessNode failing = name.equals("leader") ? cluster.leader() : cluster.follower(1);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2);

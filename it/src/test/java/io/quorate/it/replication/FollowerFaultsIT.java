@@ -16,8 +16,6 @@ import io.quorate.it.support.workload.WriteLoad;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that is killed or paused while clients write to a cluster of three followers. */
 @Tag("tls")
@@ -26,12 +24,20 @@ final class FollowerFaultsIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
   private final History history = new History();
 
-  /**
-   * With a backlog that reaches back to the first write, and with one that holds only the newest.
-   */
-  @ParameterizedTest
-  @ValueSource(strings = {"67108864", "4096"})
-  void killedFollowerRestartsEmptyUnderLoadAndCatchesUp(String backlogBytes) {
+  /** The backlog reaches back to the first write. */
+  @Test
+  void killedFollowerRestartsEmptyUnderLoadAndCatchesUp() {
+    killAndRestartEmpty("67108864");
+  }
+
+  /** The backlog holds only the newest writes. */
+  @Test
+  @Tag("soak")
+  void killedFollowerRestartsEmptyUnderLoadAndCatchesUpFromASnapshot() {
+    killAndRestartEmpty("4096");
+  }
+
+  private void killAndRestartEmpty(String backlogBytes) {
     Cluster cluster = nodes.processes(ClusterPlan.of(3).with("BACKLOG_BYTES", backlogBytes));
     NodeHandle killed = cluster.follower(2);
     String firstIncarnation = killed.incarnation();

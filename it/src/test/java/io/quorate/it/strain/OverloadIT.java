@@ -20,11 +20,13 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Offers three healthy nodes 1, 2 and 10 times the writes that they can serve. Load alone must not
@@ -54,10 +56,16 @@ final class OverloadIT {
   private final LockChecker lock = new LockChecker(() -> true);
   private final Set<String> blamed = new TreeSet<>();
 
-  @ParameterizedTest(name = "{0}, values of {1} bytes")
-  @CsvSource({"CPU, 100000", "UPLINK, 100000", "DISKS, 100000"})
-  void busyClusterOnlySlowsDown(Resource resource, int valueBytes) {
-    overload(resource, valueBytes, Duration.ofSeconds(3), Duration.ofSeconds(10));
+  @ParameterizedTest
+  @EnumSource(names = {"CPU", "UPLINK"})
+  void busyClusterOnlySlowsDown(Resource resource) {
+    overload(resource, 100_000, Duration.ofSeconds(3), Duration.ofSeconds(10));
+  }
+
+  @Test
+  @Tag("soak")
+  void clusterWithBusyDisksOnlySlowsDown() {
+    busyClusterOnlySlowsDown(Resource.DISKS);
   }
 
   /** Lasts longer than the lock's time to live at each rate. */
