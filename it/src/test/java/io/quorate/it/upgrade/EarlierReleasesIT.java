@@ -35,19 +35,26 @@ final class EarlierReleasesIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  void earlierLeaderIsRefusedAndItsClusterIsUpgradedByWayOfTheLastRelease() {
-    everyRefusedReleaseIsUpgradedByWayOfTheLastOne(Release.V1_6);
+  void earlierLeaderIsRefusedAndTheNodeFollowsItAgainWithTheLastRelease() {
+    Cluster cluster = startWithAValue(Release.V1_6);
+    ProcessNode hasty = upgradeOneFollowerInVain(cluster);
+
+    restart(List.of(hasty), Releases.LAST);
+
+    NodeHandle leader = cluster.awaitSettled().leader();
+    assertThat(leader.client().put("next", "value", "w=2").status()).isEqualTo(200);
+    for (String key : List.of("key", "next")) {
+      Eventually.asserted(
+          () -> assertThat(hasty.client().value(key, "consistency=local")).contains("value"));
+    }
   }
 
   @ParameterizedTest
   @Tag("soak")
-  @EnumSource(names = {"V0_2", "V1_0", "V1_1", "V1_2", "V1_3", "V1_4", "V1_5"})
+  @EnumSource(names = {"V0_2", "V1_0", "V1_1", "V1_2", "V1_3", "V1_4", "V1_5", "V1_6"})
   void everyRefusedReleaseIsUpgradedByWayOfTheLastOne(Release earlier) {
     Cluster cluster = startWithAValue(earlier);
-    ProcessNode hasty = (ProcessNode) cluster.follower(1);
-    restart(List.of(hasty), Release.THIS);
-    Eventually.asserted(() -> assertThat(hasty.printedSinceStart()).contains(STEPS));
-    assertThat(hasty.client().readiness().status()).isEqualTo(503);
+    ProcessNode hasty = upgradeOneFollowerInVain(cluster);
 
     restart(List.of(hasty), earlier == Release.V1_6 ? Releases.LAST : Release.V1_6);
     if (earlier != Release.V1_6) {
@@ -57,6 +64,15 @@ final class EarlierReleasesIT {
       cluster = Releases.changeAll(cluster, next);
     }
     assertHasTheValue(cluster);
+  }
+
+  /** Returns the follower, which refuses its leader and names the steps. */
+  private static ProcessNode upgradeOneFollowerInVain(Cluster cluster) {
+    ProcessNode hasty = (ProcessNode) cluster.follower(1);
+    restart(List.of(hasty), Release.THIS);
+    Eventually.asserted(() -> assertThat(hasty.printedSinceStart()).contains(STEPS));
+    assertThat(hasty.client().readiness().status()).isEqualTo(503);
+    return hasty;
   }
 
   /** A node of 1.6 can follow, because its replies are like those of this release. */
