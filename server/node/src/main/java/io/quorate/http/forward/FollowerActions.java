@@ -36,6 +36,8 @@ public final class FollowerActions {
   }
 
   /**
+   * Returns the action of this route.
+   *
    * @param bodies memory budget for the bodies of the route's forwarded requests
    * @param own creates the action that responds from this node's state, if the route needs it
    */

@@ -28,9 +28,7 @@ public final class ForwardingProbe {
 
   /** Checks a new connection to the node at a URL. */
   interface Sender {
-    /**
-     * @param callback receives the problem, or null
-     */
+    /** Passes the problem to the callback, or null if there is none. */
     void send(String url, Consumer<@Nullable String> callback);
   }
 
