@@ -15,7 +15,7 @@ record Destination(String url, boolean checked, @Nullable String clusterId) {
     return new Destination(url, /* checked= */ true, clusterId);
   }
 
-  /** Whatever responds at the URL. Such a connection must carry no client's token. */
+  /** Whatever responds at the URL. Such a connection must not be sent a client's token. */
   static Destination anyServer(String url) {
     return new Destination(url, /* checked= */ false, null);
   }
