@@ -141,7 +141,7 @@ final class RouteTable {
       case DIGEST -> node::digest;
       case METRICS ->
           new MetricsAction(replica, credentials, counts, options.watching().maxWatches());
-      case LIVE -> node::liveInCluster;
+      case LIVE -> NodeActions::live;
       case READY -> node::ready;
       case CONVERGENCE -> new ConvergenceAction(leader());
       case ARRIVALS -> new ArrivalsAction(leader());

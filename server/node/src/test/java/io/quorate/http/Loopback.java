@@ -42,7 +42,7 @@ public final class Loopback implements AutoCloseable {
         options, NodeMemory.unlimited(), credentials, connections(credentials), byDefault);
   }
 
-  static LeaderConnections connections(Credentials credentials) {
+  public static LeaderConnections connections(Credentials credentials) {
     long timeoutNanos = TimeUnit.SECONDS.toNanos(5);
     return new LeaderConnections(
         NioSocketChannel.class,

@@ -143,6 +143,11 @@ record RandomRequest(
     return choices.get(random.nextInt(choices.size()));
   }
 
+  boolean requestsLocalData() {
+    return target.contains("consistency=local")
+        || (target.contains("min_version=") && !target.contains("consistency=confirmed"));
+  }
+
   RandomRequest withoutBody() {
     return new RandomRequest(route, method, target, fields, "", /* chunked= */ false);
   }

@@ -84,10 +84,14 @@ public sealed class Exchange permits SampledExchange {
 
   /**
    * How many reads or writes the response counts as in the metrics. No client sees the redirect of
-   * a forwarded request, which its follower sends to the next leader.
+   * a forwarded request, which its follower sends to the next leader, or the 401 for the check of a
+   * connection.
    */
   public int operations(RequestOutcome outcome) {
-    return request.isForwarded() && outcome == RequestOutcome.REDIRECTED ? 0 : operations;
+    boolean unseen =
+        request.isConnectionCheck()
+            || (request.isForwarded() && outcome == RequestOutcome.REDIRECTED);
+    return unseen ? 0 : operations;
   }
 
   /** Call this before the response is passed on. */

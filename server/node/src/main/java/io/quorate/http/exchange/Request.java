@@ -30,6 +30,12 @@ public final class Request {
    */
   public static final String FORWARDED = "quorate-forwarded";
 
+  /**
+   * The value of {@link #FORWARDED} with which a node requests a status only to check a new
+   * connection.
+   */
+  public static final String CONNECTION_CHECK = "check";
+
   /** What a follower adds to {@code Via}. */
   public static final String VIA_FOLLOWER = "1.1 quorate";
 
@@ -242,6 +248,10 @@ public final class Request {
   /** Whether a follower has forwarded the request to this node. */
   public boolean isForwarded() {
     return forwardedFor != null;
+  }
+
+  public boolean isConnectionCheck() {
+    return route == Route.STATUS && CONNECTION_CHECK.equals(forwardedFor);
   }
 
   @Nullable String forwardedFor() {

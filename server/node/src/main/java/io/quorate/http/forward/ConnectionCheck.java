@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.quorate.client.http.JsonObject;
@@ -18,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * program may have taken a dead node's port, and a gateway may respond by itself. Neither must get
  * a client's token, or have its responses relayed.
  *
- * <p>A node names its cluster in the response to a forwarded {@code /livez}. One of 2.0 does so
- * only in its status, or in the 401 for that. The status takes more work, so it is requested
- * second. Owned by the connection's event loop.
+ * <p>A node names its cluster in its status, and in the 401 for that. Owned by the connection's
+ * event loop.
  */
 final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
 
@@ -29,11 +29,8 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
 
   private final Channel channel;
   private final LeaderConnectionHandler connection;
-  private final @Nullable String clusterId;
+  private final Destination destination;
   private final Promise<Channel> result;
-
-  /** The route of the request that is in flight. */
-  private Route route = Route.LIVE;
 
   /**
    * @param result fails after the connection was closed
@@ -41,11 +38,11 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
   ConnectionCheck(
       Channel channel,
       LeaderConnectionHandler connection,
-      @Nullable String clusterId,
+      Destination destination,
       Promise<Channel> result) {
     this.channel = channel;
     this.connection = connection;
-    this.clusterId = clusterId;
+    this.destination = destination;
     this.result = result;
   }
 
@@ -58,14 +55,11 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
                 timeoutNanos,
                 TimeUnit.NANOSECONDS);
     result.addListener(done -> timeout.cancel(false));
-    send();
-  }
 
-  private void send() {
     var request =
-        new OutgoingRequest.Builder(HttpMethod.GET, route.path(), connection.host())
+        new OutgoingRequest.Builder(HttpMethod.GET, Route.STATUS.path(), connection.host())
             .field(HttpHeaderNames.VIA, Request.VIA_FOLLOWER)
-            .field(Request.FORWARDED, "true");
+            .field(Request.FORWARDED, Request.CONNECTION_CHECK);
     connection.send(request.build(), this);
   }
 
@@ -80,39 +74,54 @@ final class ConnectionCheck implements LeaderConnectionHandler.Receiver {
     response.release();
     JsonObject json = JsonObject.parse(body);
     String found = json.getString("cluster_id");
-    boolean isNode = connection.marksResponses();
-    boolean isOurs = clusterId == null ? isNode && found == null : clusterId.equals(found);
-    if (isOurs && channel.isActive()) {
+    boolean marked = connection.marksResponses();
+    if (!destination.accepts(found, marked)) {
+      onFailure(describeMismatch(response.status(), json, found));
+    } else if (channel.isActive()) {
       result.setSuccess(channel);
-    } else if (isOurs) {
-      onFailure(
-          "it closes its connections after one response; if that is a proxy, enable keep-alive");
-    } else if (found != null) {
-      onFailure(
-          clusterId == null
-              ? "this node does not know its cluster's ID yet"
-              : "a node of another cluster responds at its address; start the node there, or correct NODE_URL");
-    } else if (route == Route.LIVE && channel.isActive()) {
-      route = Route.STATUS;
-      send();
-    } else if (isNode) {
-      onFailure(json.getString("detail", "it does not know its cluster's ID yet"));
+    } else if (marked) {
+      onFailure("a proxy closes its connections after one response; enable keep-alive there");
     } else {
-      onFailure(LeaderConnectionHandler.otherServer(response.status()));
+      // A node of 2.0 does that at its limit of connections.
+      result.setFailure(
+          new FailedCheckException(
+              "it has closed the connection after one response", /* reachedNode= */ true));
     }
+  }
+
+  private String describeMismatch(
+      HttpResponseStatus status, JsonObject json, @Nullable String foundId) {
+    if (foundId != null) {
+      return destination.clusterId() == null
+          ? "the node that forwards to it does not know its cluster's ID yet"
+          : "a node of another cluster responds at its address; start the node there, or correct NODE_URL";
+    }
+    if (!connection.marksResponses()) {
+      return LeaderConnectionHandler.otherServer(status);
+    }
+    String unnamed = "it does not know its cluster's ID yet";
+    return status.equals(HttpResponseStatus.UNAUTHORIZED)
+        ? unnamed
+        : json.getString("detail", unnamed);
   }
 
   @Override
   public void onFailure(String reason) {
     channel.close();
-    result.setFailure(new FailedCheckException(reason));
+    result.setFailure(new FailedCheckException(reason, /* reachedNode= */ false));
   }
 
   /** Says why a connection is not known to lead to this cluster. */
   @SuppressWarnings("serial") // never serialized
   static final class FailedCheckException extends Exception {
-    FailedCheckException(String reason) {
+    /**
+     * Whether the node is the right one and can be reached, although this connection is of no use.
+     */
+    final boolean reachedNode;
+
+    FailedCheckException(String reason, boolean reachedNode) {
       super(reason, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+      this.reachedNode = reachedNode;
     }
   }
 }

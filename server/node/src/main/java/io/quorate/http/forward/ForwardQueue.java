@@ -303,7 +303,7 @@ final class ForwardQueue implements LeaderConnectionHandler.Receiver {
   }
 
   private Destination leader() {
-    return Destination.node(leaderUrl, follower.node().clusterId());
+    return Destination.leader(leaderUrl, follower.node().clusterId());
   }
 
   private static String describe(@Nullable Throwable failure) {

@@ -72,6 +72,9 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
         public void onFailure(String reason) {}
       };
 
+  /** For a proxy that announces no timeout, such as nginx. Each new connection costs a check. */
+  private static final long DEFAULT_KEEP_ALIVE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
   /** A redirect repeats the request's target, which may have three times a client's limit. */
@@ -110,7 +113,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** The last Keep-Alive header, and the timeout in it. */
   private String keepAlive = "";
 
-  private long keepAliveNanos;
+  private long keepAliveNanos = DEFAULT_KEEP_ALIVE_NANOS;
 
   /** The leader keeps the connection open until this time. */
   private long keepAliveUntilNanos = Long.MAX_VALUE;
@@ -372,7 +375,9 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
       Matcher timeout = KEEP_ALIVE_TIMEOUT.matcher(announced);
       keepAlive = announced;
       keepAliveNanos =
-          timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0;
+          timeout.find()
+              ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1)))
+              : DEFAULT_KEEP_ALIVE_NANOS;
     }
     keepAliveUntilNanos = System.nanoTime() + keepAliveNanos;
   }

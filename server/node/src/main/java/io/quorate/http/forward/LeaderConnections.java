@@ -141,14 +141,16 @@ public final class LeaderConnections {
       EventLoop loop, String url, @Nullable String clusterId, Consumer<@Nullable String> callback) {
     acquire(
         loop,
-        Destination.node(url, clusterId),
+        Destination.leader(url, clusterId),
         Lane.PROBE,
         Urgency.IN_TURN,
         (connection, failure) -> {
           if (connection != null) {
             connection.returnToPool();
           }
-          callback.accept(failure == null ? null : describe(failure));
+          boolean reachedNode =
+              failure instanceof ConnectionCheck.FailedCheckException check && check.reachedNode;
+          callback.accept(failure == null || reachedNode ? null : describe(failure));
         });
   }
 
@@ -251,8 +253,8 @@ public final class LeaderConnections {
     addHandlers(channel, connection);
     // Closing is how a wait is cancelled. Without a reset, each would keep a port in TIME_WAIT.
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
-    if (key.to().checked()) {
-      new ConnectionCheck(channel, connection, key.to().clusterId(), ready)
+    if (key.to().check() != Destination.Check.NONE) {
+      new ConnectionCheck(channel, connection, key.to(), ready)
           .start(key.kind() == Lane.Kind.PROBE ? 2 * timeoutNanos : CHECK_TIMEOUT_NANOS);
     } else {
       ready.setSuccess(channel);

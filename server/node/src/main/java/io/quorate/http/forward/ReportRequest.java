@@ -49,11 +49,11 @@ public final class ReportRequest implements LeaderConnectionHandler.Receiver {
       Listener listener) {
     this.connections = connections;
     this.exchange = exchange;
-    // Without a token to protect, a member reports even if it does not know its cluster yet.
+    // Without a token to protect, the report itself shows whether a node has responded.
     this.member =
         exchange.request().authorizations().isEmpty()
             ? Destination.anyServer(url)
-            : Destination.node(url, clusterId);
+            : Destination.member(url, clusterId);
     this.listener = listener;
   }
 

@@ -17,6 +17,7 @@ import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.SequenceHeader;
+import io.quorate.peer.format.Formats;
 import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  *  field   = "Host:" *SP a {@link HostName} that is not empty            exactly once
  *          / "Content-Length:" *SP 1*9digit                             once with a body, else never
- *          / "Connection:" *SP "keep-alive"
+ *          / "Connection:" *SP ( "keep-alive" / "quorate-progress" )
  *          / "Accept:" *SP "*" "/*"
  *          / "Accept:" *SP "application/json" [ ";if=expiring" ]        at most once
  *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
@@ -81,6 +82,7 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
   private static final AsciiString FORWARDED_NAME = AsciiString.cached(Request.FORWARDED + ":");
   private static final AsciiString VIA_FOLLOWER = AsciiString.cached(Request.VIA_FOLLOWER);
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
+  private static final AsciiString PROGRESS = AsciiString.cached(Formats.PROGRESS);
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
   private static final AsciiString JSON = AsciiString.cached(AcceptHeader.JSON);
   private static final AsciiString JSON_IF_EXPIRING =
@@ -314,7 +316,7 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
       case 'c' ->
           consume(LENGTH_NAME)
               ? contentLengthOnce()
-              : consume(CONNECTION_NAME) ? value(KEEP_ALIVE) : consume(TYPE_NAME) && anyValue();
+              : consume(CONNECTION_NAME) ? connection() : consume(TYPE_NAME) && anyValue();
       default -> false;
     };
   }
@@ -375,6 +377,12 @@ public final class FastPathHeadParser implements FastPathRequest.Head {
     skip(VALUE);
     sequence = SequenceHeader.parse(bytes, start, at);
     return !duplicate && sequence != null && endOfLine();
+  }
+
+  /** A request that is complete needs no report of its progress. */
+  private boolean connection() {
+    skipSpaces();
+    return (consume(KEEP_ALIVE) || consume(PROGRESS)) && endOfLine();
   }
 
   private boolean via() {

@@ -40,6 +40,13 @@ public final class NodeActions {
   }
 
   public void status(Exchange exchange) {
+    if (exchange.request().isConnectionCheck()) {
+      // The whole status would take the core's time, which is scarce just after an election.
+      String clusterId = replica.node().clusterId();
+      exchange.respond(
+          Response.json(JsonText.object(json -> json.writeStringField("cluster_id", clusterId))));
+      return;
+    }
     AsyncResponse.respond(
         exchange,
         replica.status(),
@@ -64,17 +71,6 @@ public final class NodeActions {
   /** Always succeeds: handling the request proves that the event loop is running. */
   public static void live(Exchange exchange) {
     exchange.respond(ok());
-  }
-
-  /** As {@link #live}, but names the cluster to a follower that checks its connection. */
-  public void liveInCluster(Exchange exchange) {
-    String clusterId = exchange.request().isForwarded() ? replica.node().clusterId() : null;
-    if (clusterId == null) {
-      live(exchange);
-    } else {
-      exchange.respond(
-          Response.json(JsonText.object(json -> json.writeStringField("cluster_id", clusterId))));
-    }
   }
 
   /** Reports readiness. Only authorized callers get the reason. */

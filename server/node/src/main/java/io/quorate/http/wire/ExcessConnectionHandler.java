@@ -91,8 +91,8 @@ public final class ExcessConnectionHandler extends ChannelInboundHandlerAdapter 
     if (decided) {
       return true; // a connection that was not admitted for good reads no further request
     }
-    if (exchange.request().route() == Route.LIVE && exchange.request().isForwarded()) {
-      return true; // a follower checks the connection, and sends its client's request next
+    if (exchange.request().isConnectionCheck()) {
+      return true; // the follower sends its client's request next
     }
     decided = true;
     if (exchange.match().permission() == Permission.NODE

@@ -53,7 +53,7 @@ final class GatheredEventsTest {
         "/",
         exchange -> {
           exchange.getResponseHeaders().set(Response.NODE_MARK, "true");
-          if (exchange.getRequestURI().getPath().equals("/livez")) {
+          if (exchange.getRequestURI().getPath().equals("/v1/status")) {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
             return;

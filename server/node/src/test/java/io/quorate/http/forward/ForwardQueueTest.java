@@ -201,7 +201,7 @@ final class ForwardQueueTest {
       follower.node.leaderSearch.setLeader("http://127.0.0.1:" + leader.getLocalPort());
       Loopback.send(progressing, Wire.request("PUT", "/v1/kv/k?timeout=100ms", "v") + LAST);
       try (Socket upstream = leader.accept()) {
-        assertThat(ScriptedLeader.head(upstream.getInputStream())).startsWith("GET /livez");
+        assertThat(ScriptedLeader.head(upstream.getInputStream())).matches(ScriptedLeader::isCheck);
         Loopback.send(upstream, ScriptedLeader.CHECKED);
         assertThat(upstream.getInputStream().read()).isNotNegative();
         Loopback.send(stalled, Wire.request("PUT", "/v1/kv/k?timeout=400ms", "v") + LAST);

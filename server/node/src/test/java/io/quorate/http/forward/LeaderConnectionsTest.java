@@ -71,7 +71,7 @@ final class LeaderConnectionsTest {
   private Runnable acquire(Lane lane) {
     return connections.acquire(
         loop,
-        Destination.node(leader.url(), null),
+        Destination.leader(leader.url(), null),
         lane,
         Urgency.IN_TURN,
         (connection, failure) -> {

@@ -2,7 +2,10 @@ package io.quorate.http.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.quorate.access.Credentials;
+import io.quorate.client.http.JsonObject;
 import io.quorate.http.Loopback;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
@@ -13,6 +16,9 @@ import io.quorate.http.exchange.HttpOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -80,7 +86,7 @@ final class OtherServerTest {
   void unmarkedResponseOnACheckedConnectionCountsAsLost() throws IOException {
     Function<String, String> gateway =
         head ->
-            head.contains("/livez")
+            ScriptedLeader.isCheck(head)
                 ? ScriptedLeader.marked(response(200, IDENTITY))
                 : response(200, "a page");
     try (ScriptedLeader other = atLeadersAddress(gateway)) {
@@ -102,7 +108,43 @@ final class OtherServerTest {
       assertThat(call("PUT", "/v1/kv/k").text()).isEqualTo("done");
       assertThat(leader.heads)
           .map(head -> head.contains("secret"))
-          .containsExactly(false, false, true, true);
+          .containsExactly(false, true, true);
+    }
+  }
+
+  @Test
+  void nodeWithoutAnIdGetsReportsButNoForwardedRequest() throws IOException {
+    TestLeader blank = new TestLeader(1);
+    int blankPort = loopback.serve(Loopback.server(HttpOptions.DEFAULT), blank);
+    follower.node.clusterId = CLUSTER;
+    follower.node.members.add(blankPort);
+    follower.node.leaderSearch.setLeader("http://127.0.0.1:" + blankPort);
+    assertThat(JsonObject.parse(call("GET", "/v1/nodes").body()).getObjects("nodes"))
+        .map(node -> node.getString("state"))
+        .containsExactly("ok", "ok");
+    call("PUT", "/v1/kv/k?timeout=100ms").assertNotApplied(503);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ''", "true, a proxy closes"})
+  void probeTellsAFullLeaderOfTheLastReleaseFromAProxyWithoutKeepAlive(
+      boolean marked, String problem) throws IOException {
+    String closing =
+        response(200, IDENTITY).replace("keep-alive: timeout=50", "connection: close")
+            + ScriptedLeader.CLOSE;
+    var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try (ScriptedLeader leader =
+        atLeadersAddress(head -> marked ? ScriptedLeader.marked(closing) : closing)) {
+      var result = new CompletableFuture<String>();
+      Loopback.connections(Credentials.UNSECURED)
+          .probe(
+              loops.next(),
+              leader.url(),
+              CLUSTER,
+              found -> result.complete(Objects.toString(found, "")));
+      assertThat(result.join().replaceFirst(" its .*", "")).isEqualTo(problem);
+    } finally {
+      loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
   }
 

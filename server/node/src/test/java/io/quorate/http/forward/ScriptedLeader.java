@@ -2,6 +2,7 @@ package io.quorate.http.forward;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.quorate.http.exchange.Request;
 import io.quorate.http.exchange.Response;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,12 +101,16 @@ final class ScriptedLeader implements AutoCloseable {
   }
 
   private String responseTo(String head) {
-    if (actsAsNode && head.startsWith("GET /livez ")) {
+    if (actsAsNode && isCheck(head)) {
       return CHECKED;
     }
     heads.add(head);
     String response = script.apply(head);
     return actsAsNode ? marked(response) : response;
+  }
+
+  static boolean isCheck(String head) {
+    return head.contains(Request.FORWARDED + ": " + Request.CONNECTION_CHECK);
   }
 
   static String marked(String responses) {

@@ -83,7 +83,8 @@ final class FastPathDecoderTest {
   @Test
   void forwardedRequestTakesTheFastPath() {
     String line = "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\n";
-    String forwarded = "via: 1.1 quorate\r\nquorate-forwarded: 192.0.2.7 abc\r\n";
+    String forwarded =
+        "via: 1.1 quorate\r\nquorate-forwarded: 192.0.2.7 abc\r\nconnection: quorate-progress\r\n";
     assertThat(parse(ofLeader, buffer(line + forwarded + "\r\n")).request().isForwarded()).isTrue();
     assertThat(parse(ofLeader, buffer(line + "\r\n")).request().isForwarded()).isFalse();
     assertThat(ofLeader.read(buffer(line + forwarded + forwarded + "\r\n"), CALLER)).isNull();

@@ -102,6 +102,7 @@ final class FastPathTest {
           "Content-Type: text/plain\r\n",
           "Connection: keep-alive\r\n",
           "Connection: close\r\n",
+          "Connection: quorate-progress\r\n",
           "Expect: 100-continue\r\n",
           "If-Match: \"1.1\"\r\n",
           "Transfer-Encoding: chunked\r\n",
