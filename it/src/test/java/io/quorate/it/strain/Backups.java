@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Backups implements Strain {
 
-  private static final String PATH = "/v1/snapshot";
+  private static final String PATH = "/v1/snapshot?leader=false";
 
   private final Round round;
   private final Duration stall;

@@ -58,7 +58,7 @@ final class LoopbackTest {
     CompletableFuture<ByteBuf> rest = snapshot.later();
     int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
-      Loopback.send(socket, "GET /v1/snapshot HTTP/1.0\r\n\r\n");
+      Loopback.send(socket, "GET /v1/snapshot?leader=false HTTP/1.0\r\n\r\n");
       rest.completeExceptionally(new StreamAbortedException("planted"));
       assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
           .isInstanceOf(SocketException.class)
@@ -147,7 +147,8 @@ final class LoopbackTest {
     }
     int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
-      Loopback.send(socket, Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
+      Loopback.send(
+          socket, Wire.request("GET", "/v1/snapshot?leader=false", "", "Connection: close"));
       // Until the socket is full, and no more parts are requested.
       await()
           .during(Duration.ofMillis(300))
@@ -182,7 +183,7 @@ final class LoopbackTest {
     }
     int port = loopback.serve(Loopback.server(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
-      Loopback.send(socket, Wire.request("GET", "/v1/snapshot", ""));
+      Loopback.send(socket, Wire.request("GET", "/v1/snapshot?leader=false", ""));
       assertThat(socket.getInputStream().read()).isEqualTo('H');
     }
     await().until(() -> snapshot.closed.get() == 1);

@@ -144,7 +144,7 @@ final class RoleChangeTest {
     try (Socket first = connect();
         Socket second = connect();
         Socket third = connect()) {
-      String get = Wire.request("GET", "/v1/snapshot", "");
+      String get = Wire.request("GET", "/v1/snapshot?leader=false", "");
       Loopback.send(first, get);
       assertThat(first.getInputStream().read()).isEqualTo('H');
       follower.node.snapshot = new TestSnapshot().part("begun").pending();

@@ -189,7 +189,7 @@ public final class NodeClient implements WriteTarget {
 
   /** Writes a snapshot of all the node's data to this file. */
   public void snapshot(Path file) {
-    Response response = request("/v1/snapshot");
+    Response response = request("/v1/snapshot?leader=false");
     if (response.status() != 200) {
       throw new AssertionError("a snapshot of " + url + " failed: " + response);
     }

@@ -73,7 +73,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
       };
 
   /** For a proxy that announces no timeout, such as nginx. Each new connection costs a check. */
-  private static final long DEFAULT_KEEP_ALIVE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long PROXY_KEEP_ALIVE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
@@ -113,7 +113,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   /** The last Keep-Alive header, and the timeout in it. */
   private String keepAlive = "";
 
-  private long keepAliveNanos = DEFAULT_KEEP_ALIVE_NANOS;
+  private long keepAliveNanos;
 
   /** The leader keeps the connection open until this time. */
   private long keepAliveUntilNanos = Long.MAX_VALUE;
@@ -375,11 +375,10 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
       Matcher timeout = KEEP_ALIVE_TIMEOUT.matcher(announced);
       keepAlive = announced;
       keepAliveNanos =
-          timeout.find()
-              ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1)))
-              : DEFAULT_KEEP_ALIVE_NANOS;
+          timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0;
     }
-    keepAliveUntilNanos = System.nanoTime() + keepAliveNanos;
+    boolean isProxied = keepAliveNanos == 0 && marksResponses;
+    keepAliveUntilNanos = System.nanoTime() + (isProxied ? PROXY_KEEP_ALIVE_NANOS : keepAliveNanos);
   }
 
   @Override
