@@ -36,7 +36,7 @@ public final class Installation {
   /** As for a user, a failed training leaves the commands without a cache. */
   private static final String TRAIN_COMMANDS =
       """
-      sh train-commands "$2/commands.cache" "$1" "$2/quorate.jar" >commands.option 2>commands.log || :
+      sh train-commands "$2/commands.cache" "$1" "$2/quorate.jar" </dev/null >commands.option 2>commands.log || :
       """;
 
   /** Holder that prepares the shared copy on first use. */
