@@ -69,30 +69,32 @@ public final class Request {
   private final boolean http11;
   private final boolean waitingWrite;
 
-  /** The heap of the target and the headers, without the parsed query. */
-  private final int headBytes;
+  /** The heap of the texts that are neither in {@link #headers} nor in {@link #query}. */
+  private final int textBytes;
 
   /** Classifies a head from Netty's decoder. The head may be malformed. */
   public Request(HttpRequest head, Router router, Caller caller) {
     RequestTarget target = RequestTarget.of(head.uri());
     this.method = head.method();
     this.route = router.find(method, target.path());
-    this.subpath =
-        target.path().substring(route.path().length()).getBytes(StandardCharsets.ISO_8859_1);
+    this.subpath = bytesFrom(route.path().length(), target.path());
     this.query = target.query();
     this.headers = head.headers();
-    this.authorizations = headers.getAll(HttpHeaderNames.AUTHORIZATION);
+    this.authorizations =
+        headers.contains(HttpHeaderNames.AUTHORIZATION)
+            ? headers.getAll(HttpHeaderNames.AUTHORIZATION)
+            : List.of();
     this.login = caller.login(authorizations, headers.contains(HttpHeaderNames.VIA));
     this.cluster = headers.get(NodeServices.CLUSTER);
     this.sequence = null;
     this.forwardedFor = ForwardedFor.find(headers);
     this.declaredLength =
         head.decoderResult().isFailure() ? -1 : HttpUtil.getContentLength(head, -1L);
-    this.chunked = HttpUtil.isTransferEncodingChunked(head);
+    this.chunked = declaredLength <= 0 && HttpUtil.isTransferEncodingChunked(head);
     this.keepAlive = HttpUtil.isKeepAlive(head);
     this.http11 = head.protocolVersion().isKeepAliveDefault();
     this.waitingWrite = waits(route, query);
-    this.headBytes = 2 * head.uri().length() + heapBytes(headers);
+    this.textBytes = 2 * head.uri().length();
   }
 
   /** Copies what the fast path has parsed. */
@@ -115,11 +117,11 @@ public final class Request {
     this.keepAlive = true;
     this.http11 = true;
     this.waitingWrite = waits(route, query);
-    this.headBytes =
+    this.textBytes =
         subpath.length + (authorizations.isEmpty() ? 0 : authorizations.get(0).length());
   }
 
-  private Request(Request original, Query query, HttpHeaders headers, int headBytes) {
+  private Request(Request original, Query query, HttpHeaders headers, int textBytes) {
     this.method = original.method;
     this.route = original.route;
     this.subpath = original.subpath;
@@ -135,7 +137,16 @@ public final class Request {
     this.keepAlive = original.keepAlive;
     this.http11 = original.http11;
     this.waitingWrite = original.waitingWrite;
-    this.headBytes = headBytes;
+    this.textBytes = textBytes;
+  }
+
+  /** The decoder has made one character of each byte. */
+  private static byte[] bytesFrom(int start, String path) {
+    byte[] bytes = new byte[path.length() - start];
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) path.charAt(start + i);
+    }
+    return bytes;
   }
 
   private static boolean waits(Route route, Query query) {
@@ -154,12 +165,12 @@ public final class Request {
 
   /** Returns about how much heap the request retains while it waits, without its body. */
   public long heapBytes() {
-    return BYTES + query.heapBytes() + headBytes;
+    return BYTES + query.heapBytes() + textBytes + (headers.isEmpty() ? 0 : heapBytes(headers));
   }
 
   /** Returns the same request with another query. */
   public Request with(Query other) {
-    return new Request(this, other, headers, headBytes);
+    return new Request(this, other, headers, textBytes);
   }
 
   /** Leaves out the parts of a large head that the encoding of the response does not use. */
@@ -173,10 +184,7 @@ public final class Request {
             ? NO_HEADERS
             : new ReadOnlyHttpHeaders(false, HttpHeaderNames.ORIGIN, origin);
     return new Request(
-        this,
-        new Query(IgnoredParameters.reportedNames(this)),
-        kept,
-        subpath.length + heapBytes(kept));
+        this, new Query(IgnoredParameters.reportedNames(this)), kept, subpath.length);
   }
 
   public Route route() {

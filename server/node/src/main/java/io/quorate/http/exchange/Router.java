@@ -34,7 +34,9 @@ public final class Router {
   }
 
   Route find(HttpMethod method, String path) {
-    for (Route route : routesAt(path)) {
+    List<Route> routes = routesAt(path);
+    for (int i = 0; i < routes.size(); i++) {
+      Route route = routes.get(i);
       if (route.methods().isEmpty() || route.methods().contains(method)) {
         return route;
       }
@@ -43,7 +45,8 @@ public final class Router {
   }
 
   private List<Route> routesAt(String path) {
-    for (String prefix : prefixes) {
+    for (int i = 0; i < prefixes.size(); i++) {
+      String prefix = prefixes.get(i);
       if (path.startsWith(prefix)) {
         return byPath.getOrDefault(prefix, List.of());
       }
